@@ -100,6 +100,7 @@
     <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
+    <lake.test.reports>surefire-reports</lake.test.reports>
     <!-- ./lake test sets it from LAKE_TEST_TIMEOUT_FACTOR. -->
     <lake.timeoutFactor>1</lake.timeoutFactor>
     <!-- ./lake test with the option "all" or with -Dtest also runs the tests with this tag. -->
@@ -600,6 +601,7 @@
             <include>**/*IT.java</include>
             <include>**/*Golden.java</include>
           </includes>
+          <reportsDirectory>${project.build.directory}/${lake.test.reports}</reportsDirectory>
           <runOrder>alphabetical</runOrder>
           <excludedGroups>${lake.test.excluded}</excludedGroups>
           <environmentVariables>

@@ -6,7 +6,8 @@ Usage: ./lake test [OPTION]...
 Check documentation, style and sizes. If they pass, run the tests of all modules and of the web interface,
 NullAway and the linters.
 
-  --all           Also run the tests tagged "slow". Some of them need micromamba.
+  --all           Also run the tests tagged "slow". Some of them need micromamba. Implies --strict.
+  --strict        Never repeat a failed class.
   --fast          Only run tests that need no server, browser or network. Skips the static checks.
   --changed       Only test modules that differ from upstream, and the modules that depend on them.
   --lint          Only run the linters, NullAway and the checks of formatting, documentation, style and sizes.
@@ -14,6 +15,9 @@ NullAway and the linters.
   -Dtest=A,B      Only run these classes, even if they are slow. Also takes Class#method and patterns such as '*PageIT'.
                   Compiles only changed files and their direct users, and skips the static checks.
   --rebuild       Compile everything again first.
+
+If at most two classes fail, those that end in IT and are not tagged "integrity" run once more, each in a new JVM.
+One that then passes is listed as intermittent, and does not fail the run.
 
 Other arguments are passed to Maven.
 Test classes that need a server, a browser or the network end in IT. --fast runs those that end in Test or Properties.
@@ -128,14 +132,6 @@ share_postgres() { # among all test classes. If this run is killed, the next one
   export LAKE_TEST_HOME
 }
 
-run_maven() { # shows a line for each test class; the rest is in the log
-  maven -T 2 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
-    | tee target/test.log \
-    | sed -un -e 's/^\[INFO\] Tests run.* elapsed: \(.*\) s -- in datapunk\.lake\./  \1 s /p' \
-      -e 's/^\[ERROR\] Tests run.* elapsed: \(.*\) s <<<.* in datapunk\.lake\./! \1 s /p' \
-      -e 's/^\[ERROR\] \(COMPILATION ERROR\).*/! \1/p'
-}
-
 classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
 checks=DocsTest,DocsIT,StyleTest,SizesTest
 lint_failed="linters: see target/lint.log, or run them alone with: ./lake test --lint"
@@ -155,15 +151,16 @@ run_all() { # builds everything first, so that the linters can use the time in w
   # shellcheck disable=SC2086
   run_maven "$@" -Dweb.skipTests -Dtest=$checks package $classpaths
   grep -q 'BUILD SUCCESS' target/test.log || return 0
-  if grep -q '^\[ERROR\] Tests run' target/test.log; then
+  if any_test_failed; then
     unlinted="the other tests and the linters did not run, because a check of documentation, style or sizes failed"
     return 0
   fi
-  set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')!$(echo $checks | sed 's/,/,!/g')" "$@"
+  others="$(patterns "$folders" 'Test Properties IT Golden')!$(echo $checks | sed 's/,/,!/g')"
   # A pipeline, not a background job, so that Ctrl-C stops both.
   { nice -n 19 sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
-    run_maven -Dmaven.main.skip -Dmaven.resources.skip -Dmaven.compiler.useIncrementalCompilation=false \
-      -Dlicences.skip -Dlicense.skipAddThirdParty "$@" test
+    # shellcheck disable=SC2086
+    run_maven $already_built "-Dtest=$others" "$@" test
+    retry_failed "$@"
     say "waiting for the linters"
   }
   cat target/lint.log >&2
@@ -172,6 +169,7 @@ run_all() { # builds everything first, so that the linters can use the time in w
 
 fast=
 all=
+strict=
 lint_only=
 coverage=
 changed=
@@ -183,7 +181,8 @@ for word in "$@"; do
     --help | -h) usage && exit ;;
     --fast) fast=yes ;;
     --lint) lint_only=yes ;;
-    --all) all=yes && set -- "$@" -Dlake.test.excluded=none ;;
+    --strict) strict=yes ;;
+    --all) all=yes strict=yes && set -- "$@" -Dlake.test.excluded=none ;;
     --changed) changed=yes ;;
     --coverage) coverage=yes ;;
     --rebuild) rebuild=yes ;;
@@ -199,6 +198,8 @@ case "$LAKE_TEST_TIMEOUT_FACTOR" in
   *) die "LAKE_TEST_TIMEOUT_FACTOR must be a whole number from 1 to 999, not $LAKE_TEST_TIMEOUT_FACTOR" ;;
 esac
 cd "$home"
+# shellcheck source=/dev/null
+. modules/testkit/results.sh
 if [ -n "$selection" ]; then
   # shellcheck source=/dev/null
   . modules/testkit/selection.sh
@@ -232,7 +233,7 @@ use_build_tools
 # Most of Maven's work is over before the optimising compiler would pay.
 MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC"
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
-rm -rf modules/*/target/surefire-reports
+clear_results
 [ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
 if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
@@ -249,6 +250,7 @@ if [ -n "$lint_only" ]; then
   run_lint
 elif [ -n "$selection" ]; then
   run_selected "$@"
+  retry_failed -Dlake.test.excluded=none "$@"
   unmatched=$(unmatched_selectors)
 elif [ -n "$fast" ]; then
   run_maven -Dweb.skip=true "-Dtest=$(patterns "$folders" 'Test Properties')" "$@" test
@@ -257,8 +259,4 @@ else
 fi
 rm -rf "$LAKE_TEST_HOME"
 [ -z "$coverage" ] || report_coverage
-result=0
-"$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . \
-  ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"} || result=$?
-cat target/test-summary.txt
-exit "$result"
+summarise ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"}

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each notification is sent once, whatever processes run, restart or fail. */
+@Tag("integrity")
 class OnceIT extends AlertTestCase {
     @Test
     void processesThatCheckAtTheSameTimeNotifyEachReceiverOnce() throws IOException {

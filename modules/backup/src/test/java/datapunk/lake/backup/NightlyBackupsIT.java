@@ -24,10 +24,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nightly backups of a real database that has waited for one for a week. */
+@Tag("integrity")
 class NightlyBackupsIT {
     private static final Instant LONG_AGO = Instant.now().minus(Duration.ofDays(7));
 

@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of databases that hold more than the lake, and backups and databases of other versions. */
+@Tag("integrity")
 class SharedDatabaseIT {
     /** What the official PostGIS image does in its database, and tables of somebody else. */
     private static final String IMAGE = "create extension postgis_topology; create extension fuzzystrmatch;"

@@ -9,6 +9,7 @@ import picocli.CommandLine;
 
 /** A small run on the real jar. It fails unless the lake detects the crossings that the benchmark expects. */
 @Tag("slow")
+@Tag("integrity")
 class GeofenceBenchIT {
     @Test
     void detectsTheExpectedCrossings() {

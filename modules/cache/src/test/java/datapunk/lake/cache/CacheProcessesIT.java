@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The caches of three processes with one fake database and one real Redis. Their clock stands still, so they only learn
  * of changes through hints. Where a test advances the clock, they poll the change log.
  */
+@Tag("integrity")
 class CacheProcessesIT {
     private static final Question FIVE = new Question.Histogram(OWNER, true, Period.days(5, 6));
     private static final Question SIX = new Question.Histogram(OWNER, true, Period.days(6, 7));

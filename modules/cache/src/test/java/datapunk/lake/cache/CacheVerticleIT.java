@@ -39,10 +39,12 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cache of one process, with a fake store and a real Redis. */
+@Tag("integrity")
 class CacheVerticleIT {
     private static final Question FIVE = new Question.Histogram(OWNER, true, Period.days(5, 6));
     private static final Question SIX = new Question.Histogram(OWNER, true, Period.days(6, 7));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The caches of several processes with a real Redis master, replica and sentinels, over TLS. */
+@Tag("integrity")
 class SentinelIT {
     private static final Question FIVE = new Question.Histogram(OWNER, true, Period.days(5, 6));
 

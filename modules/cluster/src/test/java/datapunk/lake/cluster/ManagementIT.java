@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every management operation on three real hosts. Each test leaves the cluster able to become healthy. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integrity")
 class ManagementIT {
     private final Vertx vertx = Vertx.vertx();
     private LocalCluster cluster;

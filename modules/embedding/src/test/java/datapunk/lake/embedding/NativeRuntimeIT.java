@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the native libraries do to the network and the file system, observed in child processes. */
 @TimeLimit(seconds = 120)
+@Tag("integrity")
 class NativeRuntimeIT {
     private static final String SENDING = "connect,sendto,sendmsg,sendmmsg";
 

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Missing, altered and corrupt PostgreSQL indexes are found and repaired. */
 @TimeLimit(seconds = 120)
+@Tag("integrity")
 class RepairIT {
     private final IndexLake lake = IndexLake.shared();
     private final Damage damage = new Damage(lake.database);

@@ -39,10 +39,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage to the map index, the provenance bitmaps and the search indexes is found, and repaired where possible. */
 @TimeLimit(seconds = 120)
+@Tag("integrity")
 class StructuresIT {
     private static final String MAP = """
             select (select md5(string_agg(c::text, '' order by c::text)) from cell_month c)

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chats, plays and posts that a lake without their readers kept as documents, or refused, are converted when they are read again. */
+@Tag("integrity")
 class ChatRereadingIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final Set<String> FORMATS = Set.of("whatsapp", "meta-messages", "sms-backup", "telegram");

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** History databases and Fitbit files that an earlier lake kept as documents, or refused, are converted by a re-read. */
+@Tag("integrity")
 class DeviceRereadingIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
 

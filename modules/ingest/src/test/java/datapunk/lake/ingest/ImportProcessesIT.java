@@ -19,10 +19,12 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes with one database import at the same time, resume and cancel each other's imports. */
+@Tag("integrity")
 class ImportProcessesIT {
     private static final int RECORDS = 60_000;
     private static final long POLL_NANOS = 25_000_000;

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What somebody does not want of a file is not in the lake, whether they say so before or after it was imported. */
+@Tag("integrity")
 class LeftOutIT {
     private static final int LINES = 600;
     private static final int VISITS = LINES / 100;

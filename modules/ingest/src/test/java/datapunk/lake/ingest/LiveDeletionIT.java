@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deleting live data by day, device, period and kind. */
+@Tag("integrity")
 class LiveDeletionIT extends LiveTestCase {
     @Test
     void forgettingTuesdayLeavesALakeThatNeverGotIt() throws Exception {

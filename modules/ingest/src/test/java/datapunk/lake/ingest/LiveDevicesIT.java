@@ -8,9 +8,11 @@ import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceApi.ChangeDevice;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Device ownership, and the devices behind a gateway. */
+@Tag("integrity")
 class LiveDevicesIT extends LiveTestCase {
     @Test
     void theDeviceOfSomebodyElseMakesNoDays() throws Exception {

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Live data with a wrong clock, a full disk, failed compaction and exceeded limits. */
+@Tag("integrity")
 class LiveFaultsIT extends LiveTestCase {
     @Test
     void aDayWithMoreItemsThanAnAnswerCanHoldSaysWhereToAskInstead() throws Exception {

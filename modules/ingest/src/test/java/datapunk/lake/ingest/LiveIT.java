@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How live messages are stored: order, replays, paging and the cost of a write. */
+@Tag("integrity")
 class LiveIT extends LiveTestCase {
     @Test
     void anyOrderWithReplaysThroughTwoProcessesGivesTheSameLake() throws Exception {

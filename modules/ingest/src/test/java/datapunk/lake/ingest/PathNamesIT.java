@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lake whose paths were stored when their names were no part of their natural key, after its update. */
+@Tag("integrity")
 class PathNamesIT {
     private static final int OLD_MIGRATIONS = 3;
     private static final UUID OLD_IMPORT = UUID.fromString("bc15a6cf-0758-4af3-a546-f01769311f68");

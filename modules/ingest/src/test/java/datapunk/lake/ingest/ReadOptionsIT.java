@@ -28,10 +28,12 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Read options and the masking switch replace the earlier reading of a file, on a real database. */
+@Tag("integrity")
 class ReadOptionsIT {
     private static final FormatReaders READERS = FormatReaders.standard();
     private static final String TIMES =

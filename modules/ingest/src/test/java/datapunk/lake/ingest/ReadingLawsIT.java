@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * equals one that has only ever seen the last good reading of each file that an import still holds. With an even seed
  * each file is a zip with folders of many small files.
  */
+@Tag("integrity")
 class ReadingLawsIT {
     private static final int STEPS = 12;
     private static final long NEVER = Long.MAX_VALUE;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a file was once understood to say is never the last word on it. */
+@Tag("integrity")
 class RereadingIT {
     private static final int LINES = 600;
     private static final int VISITS = LINES / 100;

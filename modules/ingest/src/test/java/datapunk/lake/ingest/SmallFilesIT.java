@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Small files that are committed in groups must give exactly what they give one by one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integrity")
 class SmallFilesIT {
     private static final ImportLimits GROUPED = new ImportLimits(250, 4, 5000, 1_000_000, 0);
     private static final WalkFunction WALK = WalkFunction.of(FormatReaders.standard());

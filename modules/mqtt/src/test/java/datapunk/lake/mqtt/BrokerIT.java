@@ -45,10 +45,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker over real sockets and into a real store. Each test has an account of its own. */
+@Tag("integrity")
 class BrokerIT {
     private static final int PORT = FreePorts.one();
     private static Lake lake;

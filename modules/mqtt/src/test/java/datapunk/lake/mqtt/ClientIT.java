@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lake as a client of Mosquitto, over TLS and with a password. */
+@Tag("integrity")
 class ClientIT {
     private static final int PORT = FreePorts.one();
     private static TestDatabase database;

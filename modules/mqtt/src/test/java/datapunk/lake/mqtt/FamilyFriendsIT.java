@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The family as friends in OwnTracks, in replies and on the broker. Anna and Ben share, and both have a "phone". */
+@Tag("integrity")
 class FamilyFriendsIT {
     private static final int PORT = FreePorts.one();
     private static TestDatabase database;

@@ -26,10 +26,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Geofences and their crossings on Mosquitto and on the built-in broker. */
+@Tag("integrity")
 class GeofenceTopicsIT {
     private static final Optional<OutTopics> OUT = Optional.of(new OutTopics("lake", Optional.of("ha"), "node"));
     private static Lake lake;

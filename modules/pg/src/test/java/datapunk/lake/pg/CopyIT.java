@@ -11,9 +11,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL understands what {@link CopyWriter} writes, and {@link RowBytes} reads it back. */
+@Tag("integrity")
 class CopyIT {
     private static final WriteConnections WRITERS =
             Database.at(TestServers.database().url()).writers(2);

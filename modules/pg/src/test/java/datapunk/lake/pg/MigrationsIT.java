@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class MigrationsIT {
     private static final List<String> BOTH = List.of("T001_one", "T002_two");
     private final TestDatabase database = TestServers.database();

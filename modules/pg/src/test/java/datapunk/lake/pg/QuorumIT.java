@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both drivers against a primary whose synchronous standby is stopped. */
 @TimeLimit(seconds = 120)
+@Tag("integrity")
 class QuorumIT {
     private static final Vertx VERTX = Vertx.vertx();
     private static ReplicatedPostgres postgres;

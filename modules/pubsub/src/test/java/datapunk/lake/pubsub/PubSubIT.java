@@ -37,11 +37,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Google's client between a server of its protocol and a real store. */
 @TimeLimit(seconds = 300)
+@Tag("integrity")
 class PubSubIT {
     private static final String SUBSCRIPTION = "projects/home/subscriptions/lake";
     private static final Instant PUBLISHED = Instant.parse("2024-03-04T10:00:00.250Z");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The stanzas that restores and pauses leave in a real archive. */
 @Tag("slow")
+@Tag("integrity")
 class ExpiryIT {
     @TempDir
     Path folder;

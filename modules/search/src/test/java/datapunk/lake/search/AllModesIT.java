@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds in every mode: paging, separate accounts, and any query text. */
+@Tag("integrity")
 class AllModesIT extends QueryTestCase {
     @Test
     void pagesAddUpToAllResultsInEveryModeAndOrder() {

@@ -11,9 +11,11 @@ import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.embedding.EmbeddingModels;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The background embedding, its switch, and a model that cannot run. */
+@Tag("integrity")
 class EmbeddingIT extends IndexTestCase {
     @Test
     void eachDistinctTextIsEmbeddedOnceNewestFirstAndOnlyWhileSwitchedOn() throws Exception {

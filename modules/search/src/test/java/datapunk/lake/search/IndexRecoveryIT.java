@@ -22,9 +22,11 @@ import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.NoMergePolicy;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.FSDirectory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The index catches up after a stop or a crash, and is rebuilt after damage. */
+@Tag("integrity")
 class IndexRecoveryIT extends IndexTestCase {
     private static void restartSearch(boolean meaning) {
         lake.stopSearch();

@@ -22,9 +22,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The index and the embeddings follow imports and removals, in one process or several. */
+@Tag("integrity")
 class IndexUpdateIT extends IndexTestCase {
     @Test
     void undoRemovesTheTextEverywhere() throws Exception {

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Matching, ranking and highlighting by words. */
+@Tag("integrity")
 class WordSearchIT extends QueryTestCase {
     private static List<String> marked(SearchHit.Text text) {
         return text.highlights().stream()

@@ -19,6 +19,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one data folder: first start, restart, a killed server, a killed lake. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integrity")
 class PrivatePostgresIT {
     @TempDir(cleanup = CleanupMode.ALWAYS)
     static Path home;

@@ -9,9 +9,11 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import datapunk.lake.app.client.AccountClient;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The administrator invites, disables, resets and deletes a member, who uses the lake on a phone. */
+@Tag("integrity")
 class AccountsPageIT extends BrowserTestCase {
     private static final String REFUSED = "status of 401";
     private static final String SOCKET_REFUSED = "HTTP Authentication failed";

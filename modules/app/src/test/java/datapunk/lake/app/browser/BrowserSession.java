@@ -1,6 +1,7 @@
 package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -15,6 +16,7 @@ import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.IntegrityError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -255,6 +257,8 @@ final class BrowserSession implements AutoCloseable {
     void dispose() {
         context.close(); // the last messages of the page arrive meanwhile
         problems.removeIf(problem -> expected.stream().anyMatch(problem::contains));
+        IntegrityError.check(() -> assertFalse(
+                problems.stream().anyMatch(problem -> problem.startsWith("asked elsewhere")), problems::toString));
         assertEquals(List.of(), problems);
     }
 }

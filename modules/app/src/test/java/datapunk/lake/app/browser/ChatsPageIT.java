@@ -18,10 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reading chats: a long one from WhatsApp, a group with attachments, and the SMS and calls of a contact. */
+@Tag("integrity")
 class ChatsPageIT extends BrowserTestCase {
     private static final int LENGTH = 1000;
     private static final String GROUP = """

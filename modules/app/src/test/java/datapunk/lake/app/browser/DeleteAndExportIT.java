@@ -18,10 +18,12 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user exports their points, and deletes a stay after seeing what that does to their upload. */
+@Tag("integrity")
 class DeleteAndExportIT extends BrowserTestCase {
     private static final Instant MORNING = Instant.parse("2019-10-12T00:00:00Z");
     private static final int POINTS = 150;

@@ -31,11 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From an empty lake to a phone on the map, and back. */
 @ExtendWith(ServerAtNoon.class)
+@Tag("integrity")
 class DevicesIT extends BrowserTestCase {
     private static final String UNREACHABLE = "Phones cannot reach this server yet";
 

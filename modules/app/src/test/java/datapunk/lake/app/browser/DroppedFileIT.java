@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file that is dropped on the page becomes points on the map, and is undone. */
+@Tag("integrity")
 class DroppedFileIT extends BrowserTestCase {
     private static final int POINTS = 5000;
     private static final int WRONG = 3;

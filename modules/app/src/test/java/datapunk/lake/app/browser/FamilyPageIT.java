@@ -13,9 +13,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The administrator opts in to the family map on a phone, and sees a member come and go. */
+@Tag("integrity")
 class FamilyPageIT extends BrowserTestCase {
     private static final String NAME = "Zoë <b>*";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);

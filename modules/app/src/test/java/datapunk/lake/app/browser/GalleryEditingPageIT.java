@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Selecting, hiding, downloading and correcting photos; albums; videos that need a conversion. */
+@Tag("integrity")
 class GalleryEditingPageIT extends BrowserTestCase {
     private Path roll;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reading email and contacts. A local server stands in for the sender's, and records every request. */
+@Tag("integrity")
 class MailPageIT extends BrowserTestCase {
     private static final String HOSTILE = """
             <link rel="stylesheet" href="SERVER/link"><style>@import "SERVER/import";</style>

@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that are handed in together, interrupted on their way, and read again later. */
+@Tag("integrity")
 class ManyFilesIT extends BrowserTestCase {
     private static final int LARGE = 20_000_000;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sign-in through a real OpenID Connect provider. All of its users have the same email address. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integrity")
 class OidcPageIT extends BrowserTestCase {
     private static final String SIGN_IN = "Sign in with Home ID";
     private static final String LINK = "Link Home ID";

@@ -9,9 +9,11 @@ import datapunk.lake.app.client.AccountClient;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member chooses, uses, changes, forgets and removes a password. */
+@Tag("integrity")
 class PasswordPageIT extends BrowserTestCase {
     private static final String NAME = "Zoë <b>*";
     private static final String FIRST = "correct horse battery";

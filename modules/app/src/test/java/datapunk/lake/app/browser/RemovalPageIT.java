@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting Immich, and hiding, restoring and deleting items on the pages that show them. */
+@Tag("integrity")
 class RemovalPageIT extends BrowserTestCase {
     RemovalPageIT() {
         super(With.TOKEN);

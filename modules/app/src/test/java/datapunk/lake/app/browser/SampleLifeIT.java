@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sample life is imported with one click and removed with another. */
+@Tag("integrity")
 class SampleLifeIT extends BrowserTestCase {
     SampleLifeIT() {
         super(With.SAMPLE_ON_OFFER);

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Search and API keys in a lake that has emails and a contact, but no location data. */
+@Tag("integrity")
 class SearchPageIT extends BrowserTestCase {
     private static final int NEWSLETTERS = 60;
     private static final String CONTACT = """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real moves between two shards, as the administrator and a member see them. */
+@Tag("integrity")
 class ShardMovesPageIT extends ShardedBrowserTestCase {
     private static void check(BrowserSession session, String name) {
         session.assertAccessible();

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the visitor of a share link sees, and what their browser requests. */
+@Tag("integrity")
 class SharedPageIT extends BrowserTestCase {
     /** The visitor's routes and the static files, without the scripts of the signed-in app. */
     private static final String ALLOWED =

@@ -17,10 +17,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The owner creates, previews and revokes share links, and edits privacy zones. Each test revokes its links. */
+@Tag("integrity")
 class SharingIT extends BrowserTestCase {
     private static final String NAME = "<b>Zoë</b> & *me*";
     private static final String HOME = "Utrecht";

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.model.program.CommandName;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Signing in with the access token or a printed link, and signing out. */
+@Tag("integrity")
 class SignInIT extends BrowserTestCase {
     private static final String REFUSED = "status of 401";
     private static final String SOCKET_REFUSED = "HTTP Authentication failed";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The preset for a public tile service. The test replaces the service's host with a local server. */
 @Tag("slow")
+@Tag("integrity")
 class StreetsPresetIT extends BrowserTestCase {
     private static final String SERVICE = "https://tiles.openfreemap.org";
 

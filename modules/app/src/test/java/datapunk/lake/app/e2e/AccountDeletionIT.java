@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Deleting a member: the confirmation, the guards, and interruptions. {@code IsolationIT} searches for remains. */
 @ExtendWith(SmallChunks.class)
+@Tag("integrity")
 class AccountDeletionIT {
     private static final String WAITING = " from pg_stat_activity where datname = current_database()"
             + " and wait_event_type = 'Lock' and query like 'delete from stream %'";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Alerts in real server processes, which evaluate the rules by themselves, and through the command line. */
 @Tag("slow")
+@Tag("integrity")
 class AlertsIT {
     private static final String SECRET = "hushhushhushhushhushhushhushhush";
 

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One lake with a certificate, a proxy and small limits, as phones and commands meet it. */
+@Tag("integrity")
 class AlwaysOnIT {
     @TempDir
     static Path folder;

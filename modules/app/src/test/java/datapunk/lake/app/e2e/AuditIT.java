@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log, and API keys that expire. */
+@Tag("integrity")
 class AuditIT {
     private static final String DELETION = """
             {"corrections": [{"kind": "delete", "start": "2019-04-03T01:00:00Z", "end": "2019-04-03T03:00:00Z"}]}

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and restorations of whole lakes with their own servers, by the commands that people use. */
+@Tag("integrity")
 class BackupIT {
     private static final int RECORDS = 2000;
 

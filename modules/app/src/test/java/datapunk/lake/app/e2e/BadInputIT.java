@@ -27,10 +27,12 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged, wrong and hostile files, imported into a lake with 256 MB of heap. */
+@Tag("integrity")
 class BadInputIT {
     private static final int RECORDS = 3000;
 

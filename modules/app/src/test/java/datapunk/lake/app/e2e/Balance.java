@@ -2,6 +2,7 @@ package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.testkit.IntegrityError;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -35,12 +36,15 @@ final class Balance {
 
     /** Checks that read = stored + duplicate + superseded + rejected, for every file and in total. */
     static void check(JsonObject ledger) {
-        files(ledger).forEach(Balance::line);
-        line(ledger);
-        for (String name : NUMBERS) {
-            long sum = files(ledger).stream().mapToLong(f -> f.getLong(name)).sum();
-            assertEquals(sum, ledger.getLong(name), name);
-        }
+        IntegrityError.check(() -> {
+            files(ledger).forEach(Balance::line);
+            line(ledger);
+            for (String name : NUMBERS) {
+                long sum =
+                        files(ledger).stream().mapToLong(f -> f.getLong(name)).sum();
+                assertEquals(sum, ledger.getLong(name), name);
+            }
+        });
     }
 
     private static void line(JsonObject counts) {

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** History databases, from the file to the entries of a day. */
+@Tag("integrity")
 final class BrowserHistoryImportIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
 

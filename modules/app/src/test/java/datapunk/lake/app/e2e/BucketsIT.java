@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Originals, imports, watching and backups in the buckets of SeaweedFS. */
 @Tag("slow")
+@Tag("integrity")
 class BucketsIT extends SharedOriginalsIT {
     @TempDir
     static Path home;

@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chat exports, from the file to the conversation. Each test has an account of its own. */
+@Tag("integrity")
 final class ChatImportIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final String TELEGRAM_PAGE =

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The commands as people and scripts run them. */
+@Tag("integrity")
 class CliIT {
     private static final Set<String> LINE = Set.of(
             "path",

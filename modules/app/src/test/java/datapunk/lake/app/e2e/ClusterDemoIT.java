@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One real failover: the demo's primary is killed while points arrive through both lake processes. */
+@Tag("integrity")
 class ClusterDemoIT {
     private static final Instant DAY = Instant.parse("2020-01-01T00:00:00Z");
     private static final long PAUSE_NANOS = 250_000_000;

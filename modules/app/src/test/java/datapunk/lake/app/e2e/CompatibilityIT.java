@@ -24,11 +24,13 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The backup of each release opens whole, and all that the release offered is still there; see tools/release. */
+@Tag("integrity")
 class CompatibilityIT {
     private static final Path INPUT = Path.of("../../tools/release/input");
 

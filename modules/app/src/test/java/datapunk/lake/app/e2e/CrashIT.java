@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The lake is killed with -9 at arbitrary moments, and its content is the same as without a crash. */
 @ExtendWith(SmallChunks.class)
+@Tag("integrity")
 class CrashIT {
     private static final int RECORDS = 5000;
     private static final int KILLS = 4;

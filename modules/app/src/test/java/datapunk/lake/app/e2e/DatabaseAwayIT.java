@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL is restarted or killed during an import, or cannot be used at all. */
 @ExtendWith(SmallChunks.class)
+@Tag("integrity")
 class DatabaseAwayIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
     private static final int RECORDS = 5000;

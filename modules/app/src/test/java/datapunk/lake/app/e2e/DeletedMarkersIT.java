@@ -29,10 +29,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants markers in what is then deleted, and looks for them wherever the lake keeps anything. */
+@Tag("integrity")
 class DeletedMarkersIT {
     private static final String DAY = "from=2023-05-06&to=2023-05-07&zone=UTC";
     private static final String TOWN = "cape town";

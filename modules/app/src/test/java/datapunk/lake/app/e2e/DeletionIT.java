@@ -26,10 +26,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deleting a period removes its positions everywhere, and no file that the user did not agree to lose. */
+@Tag("integrity")
 class DeletionIT {
     /** 18:00 in Tokyo. */
     private static final Instant START = Instant.parse("2019-10-12T09:00:00Z");

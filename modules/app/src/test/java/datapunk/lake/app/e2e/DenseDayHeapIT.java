@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process with the default heap of 256 MB, which ends when that runs out, and two million points in one hour. */
 @Tag("slow")
+@Tag("integrity")
 class DenseDayHeapIT {
     private static final int POINTS = 2_000_000;
     private static final Instant START = Instant.parse("2023-05-06T09:00:00Z");

@@ -27,10 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disabling and resetting a member in one process reaches another process of the lake. */
+@Tag("integrity")
 class DisabledAccountIT {
     private static final String POINT = "{\"_type\": \"location\", \"tst\": 1700000000, \"lon\": 13.4, \"lat\": 52.5}";
 

@@ -22,10 +22,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Excluded points, added stays and moves, notes and disabled modes through the API. */
+@Tag("integrity")
 class EditingIT {
     private static final List<String> PARTS = List.of("stays", "moves", "outliers", "notes");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Photos, sidecars and times without a zone, from the file to {@code /api/entries}. Each test has its own days. */
+@Tag("integrity")
 final class EntryTimesIT {
     @TempDir
     private static Path folder;

@@ -25,10 +25,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An account with a sample of every format, edits and deletions is exported, and imported into an empty one. */
+@Tag("integrity")
 class ExportArchiveIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final List<String> TABLES = List.of(

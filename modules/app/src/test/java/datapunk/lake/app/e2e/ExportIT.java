@@ -27,10 +27,12 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One kind of data leaves the lake by API and command line. */
+@Tag("integrity")
 class ExportIT {
     private static final int POINTS = 45_000;
     private static final int DENSE = 21_000;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** GDAL, GPSBabel and DuckDB read the exports, and find what the database has. */
 @Tag("slow")
 @EnabledIfEnvironmentVariable(named = "LAKE_TEST_EXPORT_READERS", matches = ".+")
+@Tag("integrity")
 class ExportReadersIT {
     private static final String TOOLS = System.getenv("LAKE_TEST_EXPORT_READERS");
     private static final String ITEMS =

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who sees whose position, with two processes on one database. */
 @ExtendWith(ServerAtNoon.class)
+@Tag("integrity")
 class FamilyIT {
     private static LakeUnderTest lake;
     private static LakeUnderTest second;

@@ -24,6 +24,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * sends every operation for a fenced account.
  */
 @ExtendWith(SmallChunks.class)
+@Tag("integrity")
 class FenceIT {
     private static final String GUARDED = """
             select string_agg(name, ' ' order by name collate "C") from (

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One day of a user in New York, as JSON and as CSV. Each test has an account of its own. */
+@Tag("integrity")
 final class FitbitImportIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final String ZONE = "America/New_York";

@@ -17,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uploads and imports on a full disk. The tests mount a small disk of their own, which only root can do. */
+@Tag("integrity")
 class FullDiskIT {
     private static final int FIRST = 4 << 20;
 

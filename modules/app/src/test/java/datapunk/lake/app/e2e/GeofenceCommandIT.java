@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lake geofences} and {@code lake family} against a running lake. Each test acts for accounts of its own. */
+@Tag("integrity")
 class GeofenceCommandIT {
     private static final String SQUARE = """
             {"type":"FeatureCollection","features":[{"type":"Feature","properties":{"name":"Drawn"},

@@ -26,12 +26,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Geofences from their creation to their events. Each test has an account of its own. */
+@Tag("integrity")
 class GeofencesIT {
     private static final Instant START = Instant.parse("2024-03-04T12:00:00Z");
     private static final String HOME = "{'name':'Home','lon':13.4,'lat':52.5}";

@@ -20,10 +20,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting to Immich, and what the lake shows of it. */
+@Tag("integrity")
 class ImmichIT extends ImmichFixture {
     @Test
     void theOwnVisibleAssetsArriveInPagesAndChangesFollow() {

@@ -24,9 +24,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The versions of Immich, its paging, purged assets, stacks and videos. */
+@Tag("integrity")
 class ImmichSyncIT extends ImmichFixture {
     @Test
     void noAssetIsLostAmongEqualTimes() {

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code /api/indexes} on a lake with imported and live data. The module's own tests cover damage. */
+@Tag("integrity")
 class IndexApiIT {
     private static final String JOBS = "/api/indexes/jobs";
     private static final String OTHER = "the-token-of-the-other-account";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code index} command, and what becomes of optional indexes and diagnostic extensions in a backup. */
 @Tag("slow")
+@Tag("integrity")
 class IndexCommandIT {
     private static String expect(int code, CommandResult result) {
         assertEquals(code, result.code(), result.out() + result.err());

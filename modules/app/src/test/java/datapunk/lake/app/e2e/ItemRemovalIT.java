@@ -29,10 +29,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hiding, deleting and restoring single items. Each test has its own files and words. */
+@Tag("integrity")
 class ItemRemovalIT {
     private static final String CALENDAR = """
             BEGIN:VCALENDAR

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes of one lake: each can do everything, and none depends on another. */
 @ExtendWith(SmallChunks.class)
+@Tag("integrity")
 class JoinIT {
     private static final int RECORDS = 5000;
 

@@ -23,10 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Threads, messages and contacts over HTTP, from real imports. Each test uses its own year and labels. */
+@Tag("integrity")
 class MailIT {
     private static final String INVOICE = """
             Content-Type: multipart/mixed; boundary=b

@@ -25,10 +25,12 @@ import java.util.UUID;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Emails whose IDs are reused or missing, or whose dates are wrong, and changed contacts. Each test has its own year or names. */
+@Tag("integrity")
 class MailIdentityIT {
     @TempDir
     static Path folder;

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The MCP server of a real lake, through the official TypeScript client. */
 @TimeLimit(seconds = 300)
+@Tag("integrity")
 class McpIT {
     private static final Pattern WHEREABOUTS = Pattern.compile(
             "Tokyo|Japan|Leipzig|Europe/|\\+0[29]:00|35\\.69|139\\.69|\"(lat|lon|town|country|place_id)\"");

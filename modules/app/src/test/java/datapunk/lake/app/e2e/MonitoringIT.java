@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The traces, logs, metrics and profiles of a real server that logs and traces everything. */
+@Tag("integrity")
 class MonitoringIT {
     private static final Pattern SAMPLE = Pattern.compile("(\\w+?)(?:_bucket|_count|_sum|_max)?(?:\\{(.*)})? \\S+");
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Corrections and place names that were made on the timeline of an earlier algorithm still apply. The backup and its
  * corrections come from {@code tools/release/record-corrections.sh}. Times are UTC, in July 2024.
  */
+@Tag("integrity")
 class OldCorrectionsIT {
     private static final Path RECORDED = Path.of("src/test/resources/corrected");
 

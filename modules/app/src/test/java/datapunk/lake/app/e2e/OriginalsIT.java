@@ -18,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uploaded files belong to the person: kept for as long as they want, and gone when they say so. */
+@Tag("integrity")
 class OriginalsIT {
     private static final byte[] FILE = Takeout.records(0, 100).getBytes(StandardCharsets.UTF_8);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Setting a password and signing in with it. The tests are their own trusted proxy, to come from many addresses. */
+@Tag("integrity")
 class PasswordsIT {
     private static final String PASSWORD = "correct horse Grüße 🐎";
     private static final String OTHER = "another long password";

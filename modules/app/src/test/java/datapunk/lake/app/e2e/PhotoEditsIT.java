@@ -8,9 +8,11 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Correcting the time and position of a photo. */
+@Tag("integrity")
 class PhotoEditsIT extends PhotoTestCase {
     private HttpResponse<String> correct(JsonObject correction) {
         return http.post("/api/corrections", JsonObject.of("corrections", List.of(correction)));

@@ -15,9 +15,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One photo is one item, whatever lies beside it. */
+@Tag("integrity")
 class PhotoGroupsIT extends PhotoTestCase {
     private static final String BEACH = "exif:GPSLatitude='54,10.8N' exif:GPSLongitude='12,4.8E'";
 

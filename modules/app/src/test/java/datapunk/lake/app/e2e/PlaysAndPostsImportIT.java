@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plays and posts, from the file to the API. Each test has an account of its own. */
+@Tag("integrity")
 final class PlaysAndPostsImportIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final String DAYS = "?from=2023-04-01&to=2023-04-15";

@@ -28,6 +28,7 @@ import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each protocol over a socket into one lake: what is stored, and what the app is told. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@Tag("integrity")
 class ReceiversIT {
     private static final String POINT =
             "{\"_type\":\"location\",\"tst\":1717243200,\"lat\":55.6761,\"lon\":12.5683,\"vel\":36,\"topic\":\"owntracks/a/b\"}";

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Point-in-time recovery of the managed PostgreSQL after earlier restores, crashes and losses. */
 @Tag("slow")
+@Tag("integrity")
 class RecoveryCasesIT {
     @TempDir
     Path folder;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Point-in-time recovery of three hosts under Patroni. */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init")
+@Tag("integrity")
 class RecoveryClusterIT {
     @TempDir
     Path folder;

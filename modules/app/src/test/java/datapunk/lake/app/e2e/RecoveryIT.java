@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Point-in-time recovery of the managed PostgreSQL. {@link RecoveryCasesIT} has the slow cases. */
+@Tag("integrity")
 class RecoveryIT {
     @TempDir
     Path folder;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running lake whose PostgreSQL loses its synchronous standby, or is replaced by it. */
+@Tag("integrity")
 class ReplicationIT {
     private static final long NOON = 1_709_553_600;
 

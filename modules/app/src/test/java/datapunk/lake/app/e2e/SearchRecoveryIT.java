@@ -18,10 +18,12 @@ import java.util.List;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.FSDirectory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Search after a killed process and after a restore. */
+@Tag("integrity")
 class SearchRecoveryIT {
     @TempDir
     Path folder;

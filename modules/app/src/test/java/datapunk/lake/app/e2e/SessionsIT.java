@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All processes of a lake know the same sessions and API keys. */
+@Tag("integrity")
 class SessionsIT {
     private final HttpClient http = HttpClient.newHttpClient();
 

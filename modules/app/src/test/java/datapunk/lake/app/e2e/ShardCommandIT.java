@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator joins two lakes and manages their members with commands only. */
+@Tag("integrity")
 class ShardCommandIT {
     @TempDir
     Path folder;

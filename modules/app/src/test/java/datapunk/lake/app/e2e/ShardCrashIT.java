@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two server processes that are killed, frozen or cut off from their database. */
 @Tag("slow")
+@Tag("integrity")
 class ShardCrashIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int MAIN = 0;

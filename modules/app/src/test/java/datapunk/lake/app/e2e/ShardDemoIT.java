@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real demo: a run is killed while its lakes start, and the next one is used as its output suggests. */
 @Tag("slow")
+@Tag("integrity")
 class ShardDemoIT {
     @TempDir
     Path home;

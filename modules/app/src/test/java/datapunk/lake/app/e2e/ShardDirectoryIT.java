@@ -25,12 +25,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three lakes become shards, get members, lose their memory in turn, and part again. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integrity")
 class ShardDirectoryIT {
     @TempDir
     static Path folder;

@@ -39,10 +39,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Anna lives on {@code eu} and Ben on {@code us}. Both use the addresses of the other shards. */
+@Tag("integrity")
 class ShardForwardingIT {
     private static final AtomicInteger SECONDS = new AtomicInteger(1_700_000_000);
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that plan, start, watch and abort moves. */
+@Tag("integrity")
 class ShardMoveCommandIT {
     @TempDir
     Path folder;

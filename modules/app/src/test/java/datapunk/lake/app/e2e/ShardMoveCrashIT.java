@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills the coordinator, the source or the target of a move after each step, while the account's phone keeps sending. */
 @Tag("slow")
+@Tag("integrity")
 class ShardMoveCrashIT {
     private static final int GATE = 715_555;
     private static final List<Sender> MOVED = new ArrayList<>();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moves accounts between three lakes. The tests are ordered, so that the first move is cleaned up during the others. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integrity")
 class ShardMoveIT {
     private static final AtomicInteger SECONDS = new AtomicInteger(1_700_000_000);
 

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A password works at the address of every shard. */
+@Tag("integrity")
 class ShardPasswordsIT {
     private static final String PASSWORD = "correct horse battery";
     private static final String WRONG = "another long password";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores backups from before a move, by the commands that people use. */
 @Tag("slow")
+@Tag("integrity")
 class ShardRestoreIT {
     @TempDir
     Path folder;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moves between shards that keep their originals outside the data folder. */
 @Tag("slow")
+@Tag("integrity")
 class ShardStorageIT {
     @TempDir
     Path folder;

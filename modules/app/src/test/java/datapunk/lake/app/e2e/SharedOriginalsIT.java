@@ -32,10 +32,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uploaded files in a store that all hosts share: here a folder, and in {@link BucketsIT} a bucket. */
+@Tag("integrity")
 class SharedOriginalsIT {
     private static final String OTHER = "the-token-of-the-other-account";
 

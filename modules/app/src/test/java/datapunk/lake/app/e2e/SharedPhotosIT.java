@@ -19,10 +19,12 @@ import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The photos of a link. ExifTool writes their metadata, and checks the copies. */
+@Tag("integrity")
 class SharedPhotosIT {
     @TempDir
     static Path folder;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that runs the lake starts it again when it crashes, and only then. */
+@Tag("integrity")
 class StartedAgainIT {
     private static final int MOST_CRASHES = 2;
 

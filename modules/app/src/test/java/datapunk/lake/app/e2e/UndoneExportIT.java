@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After everything was undone, no row, file or Redis key holds anything of an export. */
+@Tag("integrity")
 class UndoneExportIT {
     /** A name that occurs nowhere else. */
     private static final String NAME = "Xanthippe";

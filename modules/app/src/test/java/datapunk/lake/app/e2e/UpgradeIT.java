@@ -28,10 +28,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lake that an old version has filled, after its update to this one. */
+@Tag("integrity")
 class UpgradeIT {
     private static final int OLD_MIGRATIONS = 3;
     private static final Path LATEST = Path.of("src/test/resources/releases/cc5c1bc4");

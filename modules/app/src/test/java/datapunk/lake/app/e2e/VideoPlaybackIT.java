@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Converted videos, live and motion photos, and camera details. ffmpeg and ExifTool make and check the files. */
+@Tag("integrity")
 class VideoPlaybackIT {
     @TempDir
     static Path data;

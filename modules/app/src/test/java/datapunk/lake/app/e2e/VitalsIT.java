@@ -17,10 +17,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health data from overlapping exports, from the files to {@code /api/vitals} and the text of {@code lake day}. */
+@Tag("integrity")
 final class VitalsIT {
     @TempDir
     private static Path folder;

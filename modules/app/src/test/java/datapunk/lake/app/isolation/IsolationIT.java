@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(OrderAnnotation.class)
 @ExtendWith(ServerAtNoon.class)
+@Tag("integrity")
 class IsolationIT {
     private static final ByteArrayOutputStream LOGGED = new ByteArrayOutputStream();
     private static final StreamHandler LOG_COPY = new StreamHandler(LOGGED, new SimpleFormatter());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * lakes answer more slowly than on a quiet one.
  */
 @Tag("slow")
+@Tag("integrity")
 class CoherenceIT {
     private static final long SEED = 4;
     private static final double MAX_AGE_MILLIS = 6_000;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Phones send by HTTP and MQTT, with garbage and broken connections, while the database and the lake go away. */
 @TimeLimit(seconds = 600)
+@Tag("integrity")
 class OutageIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
     private static final List<String> FLAGS =

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract and the failures of a bucket, against SeaweedFS. */
 @Tag("slow")
+@Tag("integrity")
 class BucketStoreIT extends ObjectStoreContract {
     private static final Keys KEYS = new Keys(SeaweedServer.ACCESS_KEY, SeaweedServer.SECRET_KEY, Optional.empty());
 

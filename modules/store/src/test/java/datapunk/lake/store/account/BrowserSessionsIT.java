@@ -27,8 +27,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class BrowserSessionsIT {
     private static final Duration SHORT = Duration.ofMinutes(15);
     private static KnownLake lake;

@@ -18,9 +18,11 @@ import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
 import java.sql.SQLException;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A day that was written as a block is read back unchanged. */
+@Tag("integrity")
 class BlockRowsIT {
     private static final WriteConnections WRITERS = writers();
 

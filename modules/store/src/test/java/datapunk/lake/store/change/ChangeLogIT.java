@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class ChangeLogIT {
     @Test
     void aChangeOfAnotherVersionLeavesAloneOnlyTheKnownPartsThatItNames() throws SQLException {

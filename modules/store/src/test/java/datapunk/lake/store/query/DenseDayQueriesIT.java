@@ -24,9 +24,11 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Days whose hours have several rows give the same results as a plain list of their records. */
+@Tag("integrity")
 class DenseDayQueriesIT {
     private static final Owner OWNER = new Owner(92);
     private static final List<Fix> EARLIER = CrowdedDay.fixes(new Random(1), "a", 150);

@@ -18,8 +18,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class DevicesIT {
     private static final int NONE = Fix.ScaledMeasurements.NONE;
 

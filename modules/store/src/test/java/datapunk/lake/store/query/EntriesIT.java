@@ -29,8 +29,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class EntriesIT {
     private static final Owner OWNER = KnownLake.OWNER;
     private static final long DAY = LocalDate.parse("2020-05-10").toEpochDay() * Fix.DAY;

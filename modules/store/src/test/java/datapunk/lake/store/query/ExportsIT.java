@@ -22,9 +22,11 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two exports of one source state the same moment differently, and the newer one has one more. */
+@Tag("integrity")
 class ExportsIT {
     private static final Owner OWNER = new Owner(91);
     private static final int NONE = Fix.ScaledMeasurements.NONE;

@@ -26,9 +26,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A module that computes gets fixes as tables over the bus, not as text that it would have to parse. */
+@Tag("integrity")
 class FixTablesIT {
     private static final int FIRST = (int) (SeededFixes.START / Fix.DAY);
     private static List<Fix> shown;

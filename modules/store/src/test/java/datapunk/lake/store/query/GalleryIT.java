@@ -42,8 +42,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class GalleryIT {
     private static final String VIEWER = "America/New_York";
     private static final PhotoFilter DATED = days(PhotoFilter.FIRST_DAY, Integer.MAX_VALUE);

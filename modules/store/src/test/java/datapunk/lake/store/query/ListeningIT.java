@@ -22,8 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class ListeningIT {
     private static final Owner OWNER = KnownLake.OWNER;
     private static final long DAY = LocalDate.parse("2020-05-10").toEpochDay() * Fix.DAY;

@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A live point invalidates every result that it changes, and few others. */
+@Tag("integrity")
 class LiveInvalidationIT {
     private static final Owner OWNER = KnownLake.OWNER;
     private static final int MONDAY = 18_022;

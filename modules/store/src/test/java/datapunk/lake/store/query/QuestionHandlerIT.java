@@ -33,11 +33,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every answer about fixes equals a plain count over the same data, also while some fixes are pending. */
+@Tag("integrity")
 class QuestionHandlerIT {
     private static final Owner OWNER = KnownLake.OWNER;
     private static final long DAY = Fix.DAY;

@@ -29,9 +29,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sums of measurements equal a plain sum over them, whatever the rollups know already. */
+@Tag("integrity")
 class SeriesIT {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     /** Two days before the clocks change. */

@@ -28,11 +28,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.GeometryFactory;
 
+@Tag("integrity")
 class ShapesIT {
     private static final Owner OWNER = KnownLake.OWNER;
     private static final long DAY0 = LocalDate.parse("2020-05-10").toEpochDay() * Fix.DAY;

@@ -27,9 +27,11 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The map of ways follows what was imported: five weeks between a home, a place of work and, once, a lake. */
+@Tag("integrity")
 class WaysIT {
     private static final Owner OWNER = new Owner(78);
     private static final long MONDAY = 1_557_100_800_000L;

@@ -20,9 +20,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Earlier releases stored a whole hour in one row, however dense it was. */
+@Tag("integrity")
 class DenseDaysMigrationIT {
     private static final int OLD = 1;
     private static final int NEW = 2;

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.testkit.TestServers;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class OriginalsMigrationIT {
     private static final String HASH = "a".repeat(64);
 

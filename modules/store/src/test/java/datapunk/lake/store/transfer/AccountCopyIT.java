@@ -31,10 +31,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies an account between two databases, with intact and with damaged streams. */
+@Tag("integrity")
 class AccountCopyIT {
     private static final Owner ANNA = new Owner(2);
     private static final byte[] FILE = new byte[Frames.MAX_BYTES + 1000];

@@ -12,8 +12,10 @@ import datapunk.lake.testkit.TestServers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integrity")
 class AccountTablesIT {
     @Test
     void deletesOneAccountFromEveryTableOfTheCatalogue() throws SQLException {

@@ -43,9 +43,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The change log and the publishing of changes, with two stores on one real database. */
+@Tag("integrity")
 class ChangeLogIT {
     private static final int MAX_TRIES = 60;
 

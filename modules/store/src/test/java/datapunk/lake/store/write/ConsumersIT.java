@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is derived follows what is committed, and nobody suffers when it does not. */
+@Tag("integrity")
 class ConsumersIT {
     private final TestFile file = new TestFile("a file", SeededObservations.of(new Random(4), 400));
 

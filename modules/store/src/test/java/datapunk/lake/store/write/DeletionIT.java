@@ -33,11 +33,13 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a person deletes for good is gone, and no import brings it back. */
+@Tag("integrity")
 class DeletionIT {
     private static final long START = 1_577_836_800_000L;
     private static final DeletedTime TIME = new DeletedTime(START + Fix.DAY / 4 + 10_000, START + 3 * Fix.DAY + 7_000);

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The laws of importing where days are dense, many, before 1970 or at the edges of the map. */
+@Tag("integrity")
 class DenseDaysIT {
     private static final Feed FEED = Feed.measured("test.dense");
 

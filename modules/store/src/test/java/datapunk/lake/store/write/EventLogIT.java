@@ -63,9 +63,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The event log in a real database. The store that reads it learns of no commit, as if another process made them. */
+@Tag("integrity")
 class EventLogIT {
     private static final LocalDate MONDAY = LocalDate.of(2024, 3, 4);
     private static final long NOON = Instant.parse("2024-03-04T12:00:00Z").toEpochMilli();

@@ -25,9 +25,11 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several processes on one database: each import is run by one of them at a time. */
+@Tag("integrity")
 class ImportClaimsIT {
     private static final int RECORDS = 3000;
     private static final int CHUNK = 1000;

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two hosts with one store: an original is never deleted while it is stored or needed, and never left behind. */
+@Tag("integrity")
 class OriginalLocksIT {
     @AutoClose
     private final TestLake lake = new TestLake();

@@ -35,9 +35,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two operations on the same file at once, and answers that are lost on their way. */
+@Tag("integrity")
 class RacesIT {
     private final TestFile file = new TestFile("file", SeededObservations.of(new Random(7), 200));
     private final TestLake lake = new TestLake();

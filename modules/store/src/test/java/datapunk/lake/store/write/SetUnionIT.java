@@ -14,10 +14,12 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Importing is a set union: these laws hold whatever the files state. */
+@Tag("integrity")
 class SetUnionIT {
 
     private static List<TestFile> files(int seed, int count) {

@@ -32,9 +32,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stays and moves follow what was committed, at once for a few days, and in the end as if worked out from nothing. */
+@Tag("integrity")
 class TimelineIT {
     private static final Feed FEED = Feed.measured("test.phone");
     static final long MONDAY = 1_557_100_800_000L;

@@ -17,9 +17,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deriving a timeline in parts, day by day or point by point gives what deriving it at once gives. */
+@Tag("integrity")
 class TimelineWindowsIT {
     private static final Feed RIDES = Feed.measured("gpx");
 

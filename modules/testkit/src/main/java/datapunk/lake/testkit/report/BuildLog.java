@@ -1,5 +1,9 @@
 package datapunk.lake.testkit.report;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +25,13 @@ record BuildLog(Map<String, String> times, List<String> failures, List<String> u
             Pattern.compile("\\[ERROR] Failed to execute goal .*on project lake-(\\w+): *(.*)");
     private static final Pattern DETAIL =
             Pattern.compile("\\[ERROR] (?:\\S*/modules/)?(\\S+\\.java:\\[\\d+,\\d+] .+|datapunk\\.lake\\.[\\w.]+)");
+
+    /** Reads a file with Maven's output. Tests may have printed bytes that are not UTF-8. */
+    static BuildLog read(Path file) throws IOException {
+        return read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .toList());
+    }
 
     /** Reads Maven's output. */
     static BuildLog read(List<String> lines) {

@@ -5,8 +5,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -14,12 +17,37 @@ import javax.xml.stream.XMLStreamReader;
 /**
  * The results of one test class, or of one test file of the page.
  *
+ * @param skipped the names of the skipped tests
  * @param failures a line for each failed test: its name, the reason and the source lines
+ * @param traces the whole message and stack trace of each failed test, by its name
  */
-record TestClass(String name, double seconds, int passed, int skipped, List<String> failures) {
+record TestClass(
+        String name,
+        double seconds,
+        int passed,
+        List<String> skipped,
+        List<String> failures,
+        Map<String, String> traces) {
     private static final int LONGEST_REASON = 1_000;
     private static final int FRAMES = 3;
     private static final Pattern OWN_FRAME = Pattern.compile("at datapunk\\.lake\\.\\S+\\((\\w+\\.java:\\d+)\\)");
+
+    /** The top-level class, without the names of nested ones. */
+    String outerName() {
+        return name.replaceFirst("\\$.*", "");
+    }
+
+    /** Reads the reports that all modules have in this folder below {@code target}. */
+    static List<TestClass> readAll(Path project, String folder) throws IOException {
+        var isReport = project.getFileSystem().getPathMatcher("glob:**/target/" + folder + "/TEST-*.xml");
+        var classes = new ArrayList<TestClass>();
+        try (Stream<Path> files = Files.find(project.resolve("modules"), 4, (file, _) -> isReport.matches(file))) {
+            for (Path report : files.sorted().toList()) {
+                classes.addAll(read(report));
+            }
+        }
+        return classes;
+    }
 
     /** Reads a report in the format of JUnit, as Surefire and Vitest write it. */
     static List<TestClass> read(Path report) throws IOException {
@@ -44,7 +72,8 @@ record TestClass(String name, double seconds, int passed, int skipped, List<Stri
         String name = attribute(xml, "name").replaceFirst("^datapunk\\.lake\\.", "");
         double seconds = Double.parseDouble(attribute(xml, "time").replace(",", ""));
         int tests = 0;
-        int skipped = 0;
+        var skipped = new ArrayList<String>();
+        var traces = new LinkedHashMap<String, String>();
         var failures = new ArrayList<String>();
         String test = "";
         while (xml.next() != XMLStreamReader.END_ELEMENT || !xml.getLocalName().equals("testsuite")) {
@@ -54,15 +83,18 @@ record TestClass(String name, double seconds, int passed, int skipped, List<Stri
                         tests++;
                         test = attribute(xml, "name");
                     }
-                    case "skipped" -> skipped++;
-                    case "failure", "error" ->
-                        failures.add(name + (test.isEmpty() ? "" : ": " + test) + ": " + reason(xml)
-                                + locate(xml.getElementText()));
+                    case "skipped" -> skipped.add(test);
+                    case "failure", "error" -> {
+                        String reason = reason(xml);
+                        String trace = xml.getElementText();
+                        failures.add(name + (test.isEmpty() ? "" : ": " + test) + ": " + reason + locate(trace));
+                        traces.merge(test, trace.strip() + "\n", String::concat);
+                    }
                     default -> {}
                 }
             }
         }
-        return new TestClass(name, seconds, tests - skipped - failures.size(), skipped, failures);
+        return new TestClass(name, seconds, tests - skipped.size() - failures.size(), skipped, failures, traces);
     }
 
     /** A long message loses its middle, because Playwright and program output name the cause last. */

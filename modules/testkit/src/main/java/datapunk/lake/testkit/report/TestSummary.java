@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
  */
 public final class TestSummary {
     private static final int SLOWEST = 10;
-    private static final Pattern REPORT = Pattern.compile("/target/surefire-reports/TEST-[^/]+\\.xml$");
 
     private TestSummary() {}
 
@@ -28,10 +26,19 @@ public final class TestSummary {
      */
     public static void main(String[] args) throws IOException {
         Path project = Path.of(args[0]);
-        BuildLog log = BuildLog.read(Files.readAllLines(project.resolve("target/test.log")));
-        List<TestClass> classes = classes(project.resolve("modules"));
-        List<String> failures = failures(List.of(args).subList(1, args.length), log, classes);
-        Files.writeString(project.resolve("target/test-summary.txt"), text(log, classes, failures));
+        BuildLog log = BuildLog.read(project.resolve("target/test.log"));
+        RetryOutcome outcome = RetryOutcome.merge(
+                TestClass.readAll(project, "surefire-reports"), TestClass.readAll(project, "retry-reports"));
+        List<String> failures = failures(List.of(args).subList(1, args.length), log, outcome.classes());
+        Path retryLog = project.resolve("target/retry.log");
+        if (Files.exists(retryLog)) {
+            Stream.concat(BuildLog.read(retryLog).failures().stream(), outcome.failures().stream())
+                    .filter(failure -> !failures.contains(failure))
+                    .forEach(failure -> failures.add("second run (target/retry.log): " + failure));
+        }
+        Files.writeString(
+                project.resolve("target/test-summary.txt"),
+                text(log, outcome.classes(), outcome.intermittent(), failures));
         System.exit(failures.isEmpty() ? 0 : 1);
     }
 
@@ -46,21 +53,8 @@ public final class TestSummary {
         return failures;
     }
 
-    private static List<TestClass> classes(Path modules) throws IOException {
-        List<Path> reports;
-        try (Stream<Path> files = Files.find(
-                modules, 4, (file, _) -> REPORT.matcher(file.toString()).find())) {
-            reports = files.sorted().toList();
-        }
-        var classes = new ArrayList<TestClass>();
-        for (Path report : reports) {
-            classes.addAll(TestClass.read(report));
-        }
-        return classes;
-    }
-
     /** The summary. */
-    static String text(BuildLog log, List<TestClass> classes, List<String> failures) {
+    static String text(BuildLog log, List<TestClass> classes, List<TestClass> intermittent, List<String> failures) {
         var text = new StringBuilder();
         List<String> times = new ArrayList<>();
         log.times().forEach((module, time) -> times.add("%-10s %s".formatted(module, time)));
@@ -72,10 +66,16 @@ public final class TestSummary {
                 .toList();
         section(text, "Slowest test classes", slowest);
         section(text, "Skipped because they depend on a failed module", log.untried());
+        List<String> traces = new ArrayList<>();
+        intermittent.forEach(c -> c.traces()
+                .forEach((test, trace) -> traces.add(
+                        c.name() + ": " + test + "\n" + trace.indent(4).stripTrailing())));
+        section(text, "Intermittent (failed, then passed in a new JVM; find the cause)", traces);
         section(text, "Failed (details in target/test.log and modules/*/target/surefire-reports)", failures);
         int passed = classes.stream().mapToInt(TestClass::passed).sum();
-        int skipped = classes.stream().mapToInt(TestClass::skipped).sum();
-        text.append("\n%d passed, %d failed, %d skipped\n".formatted(passed, failures.size(), skipped));
+        int skipped = classes.stream().mapToInt(c -> c.skipped().size()).sum();
+        text.append("\n%d passed, %d failed, %d skipped".formatted(passed, failures.size(), skipped));
+        text.append(intermittent.isEmpty() ? "\n" : ", " + intermittent.size() + " intermittent\n");
         return text.toString();
     }
 

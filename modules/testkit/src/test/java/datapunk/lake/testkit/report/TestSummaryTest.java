@@ -37,7 +37,8 @@ class TestSummaryTest {
                 [ERROR] /home/me/lake/modules/bus/src/main/java/Broken.java:[1,24] incompatible types
                 [ERROR] -> [Help 1]
                 """.lines().toList());
-        assertEquals("""
+        assertEquals(
+                """
 
                 Time per module
                   geo        01:02 min
@@ -57,7 +58,8 @@ class TestSummaryTest {
                   geo.ZOrderTest: broken: java.lang.Error
 
                 1 passed, 4 failed, 1 skipped
-                """, TestSummary.text(log, classes, TestSummary.failures(List.of("formatting"), log, classes)));
+                """,
+                TestSummary.text(log, classes, List.of(), TestSummary.failures(List.of("formatting"), log, classes)));
     }
 
     @Test

@@ -26,9 +26,11 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routes that are deleted permanently do not stay in the memory of a running store. */
+@Tag("integrity")
 class KeptNetsIT {
     private static final int GUARD_SECONDS = TimeLimits.scale(120);
 
