@@ -12,6 +12,7 @@ import datapunk.lake.app.run.SampleFile;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,20 +36,27 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         LakeConfig config = options.config().opened();
-        UpCommand.serve(config, StartMode.FIRST, options, this::importSample, exit);
+        var sample = new SampleFile(config.data());
+        if (Files.notExists(config.data())) {
+            sample.generateInBackground();
+        }
+        UpCommand.serve(config, StartMode.FIRST, options, lake -> importSample(lake, sample), exit);
         return code;
     }
 
-    private void importSample(RunningLake lake) {
+    private void importSample(RunningLake lake, SampleFile sample) {
         Terminal out = options.terminal();
         RunningProcess runningProcess = lake.process();
         try (var client = new LakeClient(runningProcess.url(), runningProcess.key())) {
             out.say("");
             JsonObject ledger = known(client).orElseGet(() -> {
-                var sample = new SampleFile(options.config().data());
                 out.say("Importing eleven years of sample data");
                 new StepPrinter(out::say).run("sample archive generated", sample::get);
-                return new ImportRun(client, out, ImportRun.CONTINUES_AT_START).follow(LakeClient::startSample);
+                return new ImportRun(client, out, ImportRun.CONTINUES_AT_START).follow(started -> {
+                    String id = started.startSample();
+                    out.say("  Watch the import at " + runningProcess.address());
+                    return id;
+                });
             });
             LedgerPrinter.print(out, ledger);
             code = LedgerPrinter.anyUnreadable(ledger) ? 1 : 0;

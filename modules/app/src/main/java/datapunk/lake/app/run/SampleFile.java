@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.sample.SampleTakeout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,17 @@ public final class SampleFile {
     /** The sample of this data folder. */
     public SampleFile(Path data) {
         this.path = data.resolve("sample/eleven-years.zip");
+    }
+
+    /** Starts generating the archive, so that {@link #get} has less to wait for. */
+    public void generateInBackground() {
+        Thread.ofPlatform().name("sample").daemon().start(() -> {
+            try {
+                get();
+            } catch (FaultException _) {
+                // The next call of get tries again, and reports the error.
+            }
+        });
     }
 
     /** Returns the path of the archive. Generating it takes several seconds. */
@@ -33,6 +45,7 @@ public final class SampleFile {
 
     private void write() throws IOException {
         Path partial = Files.createTempFile(Files.createDirectories(path.getParent()), "sample", ".new");
+        partial.toFile().deleteOnExit();
         try {
             SampleTakeout.writeWithPictures(partial);
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);

@@ -241,6 +241,9 @@ class CliIT {
         try (var program = new LakeProgram(data, database.url())) {
             var commandResult = program.run("demo", "--exit", "--json");
             assertEquals(0, commandResult.code(), commandResult::toString);
+            assertTrue(
+                    commandResult.err().matches("(?s).*Watch the import at http://\\S+:\\d+\n.*: done in .*"),
+                    commandResult::err);
             assertTrue(commandResult.json().getJsonArray("files").size() > 1, commandResult::out);
             assertTrue(DatabaseContent.number(database, "select count(*) from fix") > 1000);
             assertTrue(program.presence().isEmpty());
