@@ -2,8 +2,15 @@
 # Builds the page into dist/ for Maven: packages only when the lock file changed, the bundle only when a source did.
 set -eu
 cd "$(dirname -- "$0")"
-if [ ! -f node_modules/.package-lock.json ] || [ -n "$(find package-lock.json -newer node_modules/.package-lock.json)" ]; then
-  npm ci --no-audit --no-fund --silent
+while [ -n "${LAKE_PAGE_JOB:-}" ] && kill -0 "$LAKE_PAGE_JOB" 2>/dev/null; do sleep 1; done # ./lake has started it early
+# A build alone needs only the "dependencies", which take half the time to install.
+case "${1:-build} ${2:-}" in
+  "build " | "test true") needed=vite scope=--omit=dev ;;
+  *) needed=vitest scope=--include=dev ;;
+esac
+if [ ! -f node_modules/.package-lock.json ] || [ ! -d "node_modules/$needed" ] \
+  || [ -n "$(find package-lock.json -newer node_modules/.package-lock.json)" ]; then
+  npm ci "$scope" --no-audit --no-fund --silent
   touch node_modules/.package-lock.json
 fi
 case "${1:-build}" in

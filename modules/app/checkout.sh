@@ -59,7 +59,11 @@ use_build_tools() { # installs them, and everything else that is wanted
   use_node
   mkdir -p "$home/target"
   # Without these options, Maven's own libraries print warnings on Java 25.
-  export MAVEN_OPTS="-Djansi.noreset=true --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+  MAVEN_OPTS="-Djansi.noreset=true --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+  # Most of Maven's work is over before the optimising compiler would pay. Java refuses a second collector.
+  case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in *-XX:+Use*GC*) ;; *) MAVEN_OPTS="-XX:+UseSerialGC $MAVEN_OPTS" ;; esac
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:MetaspaceSize=200m -XX:InitialRAMPercentage=4 \
+-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages $MAVEN_OPTS"
 }
 
 maven() {
@@ -71,14 +75,14 @@ package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its depend
   shift
   log=$home/target/build.log
   begun=$(date +%s)
-  (cd "$home" && exec mvn -B -ntp -Dstyle.color=never -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
+  (cd "$home" && exec mvn -B -ntp -T 3 -Dstyle.color=never -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
     >"$log" 2>&1) &
   maven=$!
   trap 'kill "$maven" 2>/dev/null; exit 130' INT TERM
   while kill -0 "$maven" 2>/dev/null; do
     if [ -t 2 ]; then
       step=$(sed -n 's/^\[INFO\] Building .*\[\([0-9]*\)\/\([0-9]*\)\]$/\1 of \2/p' "$log" 2>/dev/null | tail -n 1)
-      printf '\rlake: module %s, %s s ' "${step:-1}" "$(($(date +%s) - begun))" >&2
+      printf '\033[Klake: module %s, %s s\r' "${step:-1}" "$(($(date +%s) - begun))" >&2
     fi
     sleep 1
   done
@@ -106,19 +110,42 @@ build() { # build [MAVEN_ARGUMENT…]
   say "building the jar (the first build takes a few minutes)"
   # A running server keeps reading the old file.
   [ ! -f "$jar" ] || { cp -p "$jar" "$jar.new" && mv "$jar.new" "$jar"; }
+  # Maven waits for this job when it needs the web interface, and repeats it and reports the error if it has failed.
+  sh "$home/webroot/build.sh" build >/dev/null 2>&1 &
+  export LAKE_PAGE_JOB=$!
   package modules/app "$@"
+  unset LAKE_PAGE_JOB
   touch "$jar"
   say "built in $(($(date +%s) - begun)) s"
 }
 
-ensure_jar() {
+has_other_postgres() { # than Debian's
+  case "$(readlink -f "$(command -v postgres)")" in "" | /usr/lib/postgresql/*) [ -d /usr/local/pgsql ] ;; esac
+}
+
+# Only the jar reads the settings exactly, so a server that may be external or installed elsewhere is left to install_servers.
+install_before_jar() {
+  debian_has_postgis || may_be_set "${LAKE_DATABASE_URL:-}${LAKE_PG_BIN:-}" lake.database.url || has_other_postgres || want_postgis
+  have redis-server || have valkey-server || may_be_set "${LAKE_REDIS_URL:-}" lake.redis.url || want redis-server
+  want_decoders
+  install
+}
+
+ensure_jar() { # ensure_jar [ARGUMENT…]: installs the servers of that command during the build
   if built; then
     want_java jdk
     install
     use_java
   else
     use_build_tools
+    if can_install && needs_servers "$@"; then
+      install_before_jar &
+      renice -n 19 -p $! >/dev/null 2>&1 || true # Packing the jar leaves it a core later.
+    fi
+    trap wait EXIT # A second start must not find apt or npm still running.
     build
+    wait
+    trap - EXIT
   fi
 }
 
@@ -145,7 +172,7 @@ case "$* " in
   "stop "* | "service status "* | "service uninstall "*) # an outdated jar can do these too
     if [ -f "$jar" ]; then use_java; else ensure_jar; fi
     ;;
-  *) ensure_jar ;;
+  *) ensure_jar "$@" ;;
 esac
 if [ -n "$script" ]; then
   shift

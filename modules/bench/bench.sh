@@ -7,6 +7,7 @@ case ${1:-} in
   media) have vipsthumbnail || want libvips-tools ;;
 esac
 use_build_tools
+case ${1:-} in web | warming) sh "$home/webroot/build.sh" packages ;; esac
 built || build
 package modules/bench
 traces=$home/modules/bench/target/traces/simulator.jar # contains public traces for eviction policies

@@ -26,6 +26,37 @@
           </execution>
         </executions>
       </plugin>
+      <!-- This module waits for no other, so a first build downloads these plugins of app here, while the others compile. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>help</goal>
+            </goals>
+            <configuration>
+              <goal>help</goal>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>help</goal>
+            </goals>
+            <configuration>
+              <goal>help</goal>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

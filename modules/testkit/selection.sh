@@ -39,7 +39,10 @@ delete_outdated_classes() {
 run_selected() { # run_selected [MAVEN_ARGUMENT…]
   delete_outdated_classes
   touch target/test-started
-  if selected_uses '^package datapunk\.lake\.app\.browser;'; then sh webroot/build.sh build; fi
+  if selected_uses '^package datapunk\.lake\.app\.browser;'; then
+    sh webroot/build.sh packages
+    sh webroot/build.sh build
+  fi
   if selected_uses 'app/target/lake\.jar'; then built || build; fi
   if selected_uses '[/"]licences[/"]'; then
     sh webroot/build.sh packages

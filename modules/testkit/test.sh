@@ -148,6 +148,7 @@ run_lint() {
 
 run_all() { # builds everything first, so that the linters can use the time in which tests wait
   touch target/test-started # for selection.sh
+  sh webroot/build.sh packages
   # shellcheck disable=SC2086
   run_maven "$@" -Dweb.skipTests -Dtest=$checks package $classpaths
   grep -q 'BUILD SUCCESS' target/test.log || return 0
@@ -217,8 +218,7 @@ if [ -z "$fast$lint_only" ]; then
   want_headless_browser
   have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
   have strace || ! can_install || want strace
-  have vipsthumbnail || want libvips-tools
-  have ffmpeg || want ffmpeg
+  want_decoders
   have exiftool || want libimage-exiftool-perl
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
@@ -230,8 +230,6 @@ if [ -z "$fast$lint_only" ]; then
 fi
 [ -z "$all" ] || have gpsbabel || want gpsbabel
 use_build_tools
-# Most of Maven's work is over before the optimising compiler would pay.
-MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC"
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
 clear_results
 [ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }

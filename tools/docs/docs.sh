@@ -31,7 +31,7 @@ if [ "$1" = build ]; then
   fi
 fi
 say "compiling"
-MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" maven -q -Dweb.skip=true -pl modules/app -am test-compile \
+maven -q -Dweb.skip=true -pl modules/app -am test-compile \
   dependency:build-classpath -Dmdep.outputFile=target/docs.classpath
 cd modules/app || exit
 exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.logging.config.file=/dev/null \
