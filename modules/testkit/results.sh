@@ -28,13 +28,13 @@ any_test_failed() {
 }
 
 retry_failed() ( # retry_failed [MAVEN_ARGUMENT…]: runs each class that RetrySelection allows in a new JVM
-  [ -z "$strict" ] && any_test_failed && sources=$(run_report RetrySelection) && [ -n "$sources" ] || return 0
-  classes=$(echo "$sources" | sed -e 's,.*/src/test/java/,,' -e 's/\.java$//' | tr / . | paste -sd, -)
+  [ -z "$strict" ] && any_test_failed && run_report RetrySelection && [ -s target/retry.txt ] || return 0
+  classes=$(sed -e 's,.*/src/test/java/,,' -e 's/\.java$//' target/retry.txt | tr / . | paste -sd, -)
   say "running once more: $classes"
   test_log=target/retry.log
   # shellcheck disable=SC2086
   run_maven "$@" $already_built -Dweb.skip=true -DreuseForks=false -Dlake.test.reports=retry-reports \
-    -pl "$(echo "$sources" | cut -d/ -f1,2 | sort -u | paste -sd, -)" -am "-Dtest=$classes" test
+    -pl "$(cut -d/ -f1,2 target/retry.txt | sort -u | paste -sd, -)" -am "-Dtest=$classes" test
 )
 
 summarise() { # summarise [OTHER_FAILURE…]: prints the summary, and fails if anything has failed

@@ -18,13 +18,17 @@ public final class RetrySelection {
 
     private RetrySelection() {}
 
-    /** Prints the source file of each class, relative to the project folder that is the only argument. */
+    /** Writes the source file of each class to {@code target/retry.txt}. The only argument is the project's folder. */
     public static void main(String[] args) throws IOException {
         Path project = Path.of(args[0]);
-        if (BuildLog.read(project.resolve("target/test.log")).failures().isEmpty()) {
-            select(project, TestClass.readAll(project, "surefire-reports"))
-                    .forEach(source -> System.out.println(project.relativize(source)));
-        }
+        boolean isComplete =
+                BuildLog.read(project.resolve("target/test.log")).failures().isEmpty();
+        List<Path> sources = isComplete ? select(project, TestClass.readAll(project, "surefire-reports")) : List.of();
+        Files.write(
+                project.resolve("target/retry.txt"),
+                sources.stream()
+                        .map(source -> project.relativize(source).toString())
+                        .toList());
     }
 
     static List<Path> select(Path project, List<TestClass> classes) throws IOException {
