@@ -88,7 +88,6 @@ final class ReaderProperties {
                 .map(sample -> dynamicTest(sample.getKey(), () -> {
                     byte[] whole = sample.getValue();
                     FormatReader reader = reader(whole);
-                    CollectingSink.of(reader, whole); // Loads the classes and tables of the reader.
                     assertTimeoutPreemptively(GUARD, () -> {
                         for (int seed = 0; seed < MUTATIONS; seed++) {
                             byte[] bytes = mutated(whole, new Random(seed));
@@ -98,6 +97,11 @@ final class ReaderProperties {
                             CollectingSink sink = CollectingSink.of(reader, bytes);
                             String input = "mutation " + seed;
                             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+                            if (allocated >= MAX_ALLOCATED) { // It may have loaded a table, such as the zones' names.
+                                before = THREADS.getCurrentThreadAllocatedBytes();
+                                CollectingSink.of(reader, bytes);
+                                allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+                            }
                             assertTrue(allocated < MAX_ALLOCATED, input + " allocated " + allocated);
                             assertTrue(
                                     sink.fragments().stream().allMatch(f -> f.length() <= 400 && f.indexOf('\0') < 0),

@@ -99,7 +99,7 @@ final class EntryTimesIT {
 
     @Test
     void aPhotoWithAPositionIsConvertedAndTheLedgerSaysSo() throws Exception {
-        JsonObject ledger = lake.load(sample("photo-local-time.jpg"));
+        JsonObject ledger = lake.loadWithoutSettling(sample("photo-local-time.jpg"));
         assertTrue(ledger.encode().contains("time zone at their location"), ledger::encode);
         assertEquals(List.of("2019-10-12T09:30:00Z"), starts("2019-10-12", "America/Chicago"));
         assertEquals("Asia/Tokyo", around("2019-10-12", "UTC").getFirst().getString("zone"));
@@ -107,14 +107,14 @@ final class EntryTimesIT {
 
     @Test
     void theSidecarHasTheInstant() throws Exception {
-        lake.load(sample("photo-west-of-greenwich.zip"));
+        lake.loadWithoutSettling(sample("photo-west-of-greenwich.zip"));
         assertEquals(List.of("2016-10-09T13:48:04Z"), starts("2016-10-09", "UTC"));
         assertFalse(around("2016-10-09", "Pacific/Honolulu").getFirst().containsKey("end"));
     }
 
     @Test
     void copiesAreOneEntryAndNumberedPhotosAreNot() throws Exception {
-        lake.load(sample("photo-copies.zip"));
+        lake.loadWithoutSettling(sample("photo-copies.zip"));
         assertEquals(List.of("2019-06-02T10:00:07Z", "2019-06-02T15:33:27Z"), starts("2019-06-02", "UTC"));
         String id = around("2019-06-02", "UTC").getFirst().getString("id");
         assertEquals(3, get("/api/entries/" + id).getJsonArray("statements").size());
@@ -124,9 +124,9 @@ final class EntryTimesIT {
     @Test
     void aSidecarInALaterPartMovesThePhoto() throws Exception {
         String photo = "Takeout/Google Photos/Photos from 2011/DSCN0412.JPG";
-        lake.load(part("photo-date-corrected.zip", photo));
+        lake.loadWithoutSettling(part("photo-date-corrected.zip", photo));
         assertEquals(List.of("2007-01-03T02:11:09Z"), starts("2007-01-03", "UTC"));
-        lake.load(part("photo-date-corrected.zip", photo + ".supplemental-metadata.json"));
+        lake.loadWithoutSettling(part("photo-date-corrected.zip", photo + ".supplemental-metadata.json"));
         assertEquals(List.of(), starts("2007-01-03", "UTC"));
         assertEquals(List.of("2011-08-14T13:20:00Z"), starts("2011-08-14", "UTC"));
         assertEquals(
@@ -137,11 +137,11 @@ final class EntryTimesIT {
 
     @Test
     void aPhotoWithoutAZoneFollowsLocationsThatAreImportedLater() throws Exception {
-        lake.load(part("photo-without-zone.zip", "DCIM/IMG_5120.JPG"));
+        lake.loadWithoutSettling(part("photo-without-zone.zip", "DCIM/IMG_5120.JPG"));
         assertEquals(List.of("2023-11-23T07:10:00Z"), starts("2023-11-23", "UTC"));
         assertEquals(List.of("2023-11-22T22:10:00Z"), starts("2023-11-23", "Asia/Tokyo"));
         assertEquals(1, countOn("2023-11-23", "Asia/Tokyo"));
-        lake.load(part("photo-without-zone.zip", "phone.csv"));
+        lake.loadWithoutSettling(part("photo-without-zone.zip", "phone.csv"));
         assertEquals(List.of("2023-11-23T15:10:00Z"), starts("2023-11-23", "UTC"));
         assertEquals(List.of("2023-11-23T15:10:00Z"), starts("2023-11-23", "Asia/Tokyo"));
         String id = around("2023-11-23", "UTC").getFirst().getString("id");
@@ -150,7 +150,7 @@ final class EntryTimesIT {
 
     @Test
     void oneFixIsEnoughForAFloatingAppointmentAndAnEmail() throws Exception {
-        lake.load(
+        lake.loadWithoutSettling(
                 text(
                         "floating.ics",
                         "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nDTSTART:20220305T100000\nEND:VEVENT\nEND:VCALENDAR\n"),
@@ -161,7 +161,7 @@ final class EntryTimesIT {
                         "utc.eml",
                         "From: a@example.org\nTo: b@example.org\nSubject: y\nDate: 20 Mar 2022 23:00:00 +0000\n\nHello\n"));
         assertEquals(List.of("2022-03-05T10:00:00Z", "2022-03-05T23:00:00Z"), starts("2022-03-05", "UTC"));
-        lake.load(text("tokyo.csv", "time,lat,lon\n2022-03-04T20:00:00Z,35.68,139.69\n"));
+        lake.loadWithoutSettling(text("tokyo.csv", "time,lat,lon\n2022-03-04T20:00:00Z,35.68,139.69\n"));
         assertEquals(List.of("2022-03-05T01:00:00Z", "2022-03-05T14:00:00Z"), starts("2022-03-05", "UTC"));
         assertEquals(List.of(2, 1), List.of(countOn("2022-03-05", "Asia/Tokyo"), countOn("2022-03-21", "Asia/Tokyo")));
     }
@@ -170,13 +170,13 @@ final class EntryTimesIT {
     void anActivityInExportsOfTwoSeasonsIsOne() throws Exception {
         Path summer = sample("activity-zone-names-BST.html");
         Path irish = text("irish.html", Files.readString(summer).replace("BST", "IST"));
-        lake.load(summer, irish, sample("activity-zone-names-GMT.html"));
+        lake.loadWithoutSettling(summer, irish, sample("activity-zone-names-GMT.html"));
         assertEquals(List.of("2021-01-12T18:30:05Z"), starts("2021-01-12", "UTC"));
     }
 
     @Test
     void aWorkoutHasTheZoneItWasRecordedIn() throws Exception {
-        lake.load(text("export.xml", """
+        lake.loadWithoutSettling(text("export.xml", """
                 <?xml version="1.0" encoding="UTF-8"?>
                 <HealthData locale="en_US">
                 <Workout workoutActivityType="HKWorkoutActivityTypeRunning" startDate="2016-07-14 07:25:41 -0700" endDate="2016-07-14 07:30:52 -0700">
@@ -195,7 +195,7 @@ final class EntryTimesIT {
         Map<String, Long> removed = Map.of("contacts", 1L, "appointments", 1L, "calendar", 2L);
         for (var word : removed.entrySet()) {
             String kind = word.getKey();
-            String id = lake.load(
+            String id = lake.loadWithoutSettling(
                             text(kind + ".vcf", card.replace("Mira", kind)),
                             text(kind + ".ics", event.replace("UID:3", "UID:" + kind)))
                     .getString("id");
@@ -214,7 +214,7 @@ final class EntryTimesIT {
                     .append(i)
                     .append("@x>\n\n");
         }
-        lake.load(
+        lake.loadWithoutSettling(
                 text("many.mbox", mailbox.toString()),
                 text(
                         "often.ics",

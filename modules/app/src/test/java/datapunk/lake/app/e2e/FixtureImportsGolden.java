@@ -59,7 +59,7 @@ class FixtureImportsGolden {
         return Fixtures.all().stream()
                 .filter(f -> !f.format().equals("kmz"))
                 .map(f -> dynamicTest(f.toString(), () -> {
-                    JsonObject ledger = lake.load(f.file());
+                    JsonObject ledger = lake.loadWithoutSettling(f.file());
                     try {
                         check(f, ledger);
                     } finally {
@@ -142,7 +142,7 @@ class FixtureImportsGolden {
     /** Small files of one format share a line of the ledger, which has the sum of their counts. */
     @Test
     void allFixturesInOneImportHaveTheirCounts() {
-        JsonObject ledger = lake.load(Fixtures.folder());
+        JsonObject ledger = lake.loadWithoutSettling(Fixtures.folder());
         try {
             Map<String, JsonObject> lines = Balance.files(ledger).stream()
                     .collect(Collectors.toMap(line -> line.getString("path").split("/", 2)[1], line -> line));
@@ -177,8 +177,8 @@ class FixtureImportsGolden {
         Path whole = Fixtures.folder().resolve("google-records/dawarich__Records.json");
         Path subset = Fixtures.folder().resolve("google-records/dawarich__records.json");
         for (List<Path> order : List.of(List.of(whole, subset), List.of(subset, whole))) {
-            JsonObject first = lake.load(order.getFirst());
-            JsonObject second = lake.load(order.getLast());
+            JsonObject first = lake.loadWithoutSettling(order.getFirst());
+            JsonObject second = lake.loadWithoutSettling(order.getLast());
             assertEquals(8, first.getLong("read") + second.getLong("read"));
             assertEquals(5, first.getLong("stored") + second.getLong("stored"));
             assertEquals(3, first.getLong("duplicate") + second.getLong("duplicate"));
@@ -192,7 +192,7 @@ class FixtureImportsGolden {
 
     @Test
     void repeatsInsideOneFileAreKeptOnce() {
-        JsonObject ledger = lake.load(Fixtures.folder().resolve("gpx/graphhopper__gpxv1_0.gpx"));
+        JsonObject ledger = lake.loadWithoutSettling(Fixtures.folder().resolve("gpx/graphhopper__gpxv1_0.gpx"));
         assertEquals(14, ledger.getLong("read") - DatabaseContent.number(lake.database(), "select count(*) from item"));
         assertEquals(2, ledger.getLong("duplicate"));
         assertEquals(12, lake.client.summary().getLong("fixes"));

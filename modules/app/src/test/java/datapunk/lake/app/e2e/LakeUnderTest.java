@@ -166,16 +166,21 @@ public final class LakeUnderTest implements AutoCloseable {
      * @return the ledger, whose counts are checked
      */
     public JsonObject load(Path... files) {
-        JsonObject ledger = awaitEnd(client.startImport(List.of(files)));
+        JsonObject ledger = loadWithoutSettling(files);
         database.ifPresent(_ -> settle());
         return ledger;
+    }
+
+    /** Waits only for the import: for a test of its report, or of background work that fails. */
+    JsonObject loadWithoutSettling(Path... files) {
+        return awaitEnd(client.startImport(List.of(files)));
     }
 
     /** Waits until no background work is left for the current account. */
     public void settle() {
         var http = new LakeHttp(this);
         int account = http.json("/api/session").getJsonObject("account").getInteger("id");
-        new BackgroundWork(database(), account, http::json).settle();
+        new PendingWork(database(), account, http::json).settle();
     }
 
     /** Waits for the end of an import. @return the ledger, whose counts are checked */

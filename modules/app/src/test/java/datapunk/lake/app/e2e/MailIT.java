@@ -217,13 +217,14 @@ class MailIT {
                 var statement = connection.createStatement()) {
             statement.execute("alter table mail_message add constraint broken check (false) not valid");
             try {
-                load(mail("delayed", "1 May 1995", ""));
+                lake.loadWithoutSettling(
+                        Files.writeString(folder.resolve("delayed.mbox"), mail("delayed", "1 May 2005", "")));
                 assertTrue(http.awaitHealth("mail", "degraded").startsWith("Email threads cannot be updated. "));
             } finally {
                 statement.execute("alter table mail_message drop constraint broken");
             }
         }
-        assertEquals(List.of("delayed 1"), threads(year(1995)));
+        assertEquals(List.of("delayed 1"), threads(year(2005)));
         http.awaitHealth("mail", "up");
     }
 

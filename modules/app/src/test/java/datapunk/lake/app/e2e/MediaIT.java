@@ -233,7 +233,7 @@ class MediaIT {
     void failingBackgroundWorkShowsInTheHealth() throws Exception {
         sql("alter table media_source add constraint broken check (false) not valid");
         try {
-            imports.add(lake.load(write("1.jpg", photo(1))).getString("id"));
+            imports.add(lake.loadWithoutSettling(write("1.jpg", photo(1))).getString("id"));
             assertTrue(media.http().awaitHealth("media", "degraded").contains("cannot be prepared"));
         } finally {
             sql("alter table media_source drop constraint broken");

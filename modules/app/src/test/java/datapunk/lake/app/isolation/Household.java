@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.app.e2e.Await;
-import datapunk.lake.app.e2e.BackgroundWork;
 import datapunk.lake.app.e2e.LakeUnderTest;
+import datapunk.lake.app.e2e.PendingWork;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
@@ -172,8 +172,8 @@ final class Household implements AutoCloseable {
         });
     }
 
-    BackgroundWork workOf(Account account) {
-        return new BackgroundWork(
+    PendingWork workOf(Account account) {
+        return new PendingWork(
                 database(), account.number, path -> account.own("GET " + path).json());
     }
 

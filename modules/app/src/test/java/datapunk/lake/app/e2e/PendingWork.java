@@ -10,27 +10,7 @@ import java.util.function.Function;
  *
  * @param get requests a path with the account's key
  */
-public record BackgroundWork(TestDatabase database, int account, Function<String, JsonObject> get) {
-    /** The kinds of work that are left. A derivation that is due later is brought forward. */
-    private static final String BACKLOG = """
-            with asked as (select %d as shard_key),
-                 hurried as (update timeline set due = now() where shard_key in (table asked) and due > now())
-            select coalesce(string_agg(kind, ','), '') from (
-            select 'live' from tail natural join asked
-            union select 'map' from pending natural join asked
-            union select 'timeline' from timeline natural join asked where due is not null
-            union select 'originals' from original_lock natural join asked where deleting
-            union select 'imports' from import natural join asked
-                  where status in ('queued', 'running', 'waiting') and (cancelled or not paused)
-            union select 'consumers' from consumer c natural join asked
-                  where name <> 'map' and gen < (select max(gen) from day_change d where d.shard_key = c.shard_key)
-            union select 'media' from media_source natural join asked where dirty
-            union select 'media' from day_change d natural join asked
-                  join stream s on s.shard_key = d.shard_key and s.id = d.stream and s.feed in ('media', 'mail')
-                  where d.gen > coalesce((select gen from media_state m where m.shard_key = d.shard_key), 0)
-            ) as work (kind)
-            """;
-
+public record PendingWork(TestDatabase database, int account, Function<String, JsonObject> get) {
     /** Waits until nothing is left. */
     public void settle() {
         try {
@@ -64,8 +44,25 @@ public record BackgroundWork(TestDatabase database, int account, Function<String
         return get.apply("/api/search/status").getLong("pending") > 0 ? "search" : readBacklog();
     }
 
-    /** Lists the kinds of work that the database shows to be left, separated by commas. */
+    /** Lists the kinds of work that the database shows to be left. A derivation that is due later is brought forward. */
     public String readBacklog() {
-        return database.queryText(BACKLOG.formatted(account));
+        return database.queryText("""
+                with asked as (select %d as shard_key),
+                     hurried as (update timeline set due = now() where shard_key in (table asked) and due > now())
+                select coalesce(string_agg(kind, ','), '') from (
+                select 'live' from tail natural join asked
+                union select 'map' from pending natural join asked
+                union select 'timeline' from timeline natural join asked where due is not null
+                union select 'originals' from original_lock natural join asked where deleting
+                union select 'imports' from import natural join asked
+                      where status in ('queued', 'running', 'waiting') and (cancelled or not paused)
+                union select 'consumers' from consumer c natural join asked
+                      where name <> 'map' and gen < (select max(gen) from day_change d where d.shard_key = c.shard_key)
+                union select 'media' from media_source natural join asked where dirty
+                union select 'media' from day_change d natural join asked
+                      join stream s on s.shard_key = d.shard_key and s.id = d.stream and s.feed in ('media', 'mail')
+                      where d.gen > coalesce((select gen from media_state m where m.shard_key = d.shard_key), 0)
+                ) as work (kind)
+                """.formatted(account));
     }
 }
