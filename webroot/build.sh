@@ -10,7 +10,8 @@ case "${1:-build} ${2:-}" in
 esac
 if [ ! -f node_modules/.package-lock.json ] || [ ! -d "node_modules/$needed" ] \
   || [ -n "$(find package-lock.json -newer node_modules/.package-lock.json)" ]; then
-  npm ci "$scope" --no-audit --no-fund --silent
+  npm ci "$scope" --no-audit --no-fund --loglevel=error >/dev/null \
+    || { echo "lake: npm could not install the packages of the web interface" >&2 && exit 1; }
   touch node_modules/.package-lock.json
 fi
 case "${1:-build}" in

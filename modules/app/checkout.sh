@@ -138,11 +138,14 @@ ensure_jar() { # ensure_jar [ARGUMENT…]: installs the servers of that command 
     use_java
   else
     use_build_tools
+    installer=
     if can_install && needs_servers "$@"; then
       install_before_jar &
+      installer=$!
       renice -n 19 -p $! >/dev/null 2>&1 || true # Packing the jar leaves it a core later.
     fi
-    trap wait EXIT # A second start must not find apt or npm still running.
+    # After a failed or interrupted build, a second start must not find apt or npm still running.
+    trap '! kill -0 "$installer" 2>/dev/null || say "waiting for the installation of packages to finish"; wait' EXIT
     build
     wait
     trap - EXIT
