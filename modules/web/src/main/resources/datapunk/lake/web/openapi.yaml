@@ -487,7 +487,7 @@ paths:
                 type: object
                 required: [moves, skipped, unplaced]
                 properties:
-                  moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
+                  moves: {type: array, items: {$ref: '#/components/schemas/AccountMove'}}
                   skipped: {type: array, items: {$ref: '#/components/schemas/PlannedMove'}}
                   unplaced: {type: array, items: {$ref: '#/components/schemas/UnplacedAccount'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -5264,7 +5264,7 @@ components:
             type: object
             required: [moves]
             properties:
-              moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
+              moves: {type: array, items: {$ref: '#/components/schemas/AccountMove'}}
     ShardInternal:
       description: A document that only shards read.
       content:
@@ -5957,7 +5957,7 @@ components:
               accounts: {type: [integer, 'null'], description: The number of members.}
               bytes: {type: [integer, 'null'], description: The size of the database.}
         strategy: {type: [object, 'null'], description: A `ShardStrategy`. Only the coordinator has one.}
-    Move:
+    AccountMove:
       type: object
       required: [id, batch, account, name, from, to, url, reason, step, abortable, bytes, copiedBytes, pauseMillis, problem, history, created, finished]
       properties:

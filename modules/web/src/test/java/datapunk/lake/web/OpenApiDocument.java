@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** The OpenAPI document as the tests read it. */
@@ -20,9 +21,12 @@ final class OpenApiDocument {
 
     private OpenApiDocument() {}
 
+    /** Refuses duplicate keys, of which a parser would otherwise silently keep the last. */
     private static Map<String, Object> load() {
+        var options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
         try (InputStream in = OpenApiDocument.class.getResourceAsStream("openapi.yaml")) {
-            return new Yaml().load(in);
+            return new Yaml(options).load(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
