@@ -30,13 +30,15 @@ public final class Bus {
     private final Map<MessageConsumer<?>, String> subscriptions = new ConcurrentHashMap<>();
 
     private final Tracing tracing;
+    private final StartupWindow startup;
 
     /** A question with the span of its call. */
     private record Traced<Q>(Q question, TraceSpan span) implements BusMessage {}
 
-    private Bus(EventBus wire, Tracing tracing) {
+    private Bus(EventBus wire, Tracing tracing, StartupWindow startup) {
         this.wire = wire;
         this.tracing = tracing;
+        this.startup = startup;
     }
 
     /** The bus of this Vert.x; call once per Vert.x instance and share the result. */
@@ -50,12 +52,17 @@ public final class Bus {
         wire.registerCodec(new ByReferenceCodec());
         wire.codecSelector(
                 body -> body instanceof BusMessage || body instanceof FaultException ? ByReferenceCodec.NAME : null);
-        return new Bus(wire, tracing);
+        return new Bus(wire, tracing, new StartupWindow(vertx));
     }
 
     /** Starts traces. Calls within a trace become its spans. */
     public Tracing tracing() {
         return tracing;
+    }
+
+    /** While this window is open, no call times out. */
+    public StartupWindow startup() {
+        return startup;
     }
 
     /** Receives the end of every call. */
@@ -78,7 +85,7 @@ public final class Bus {
         long begun = System.nanoTime();
         var options = new DeliveryOptions()
                 .setLocalOnly(true)
-                .setSendTimeout(call.deadline().toMillis() * TIMEOUT_FACTOR);
+                .setSendTimeout(call.deadline().toMillis() * TIMEOUT_FACTOR + startup.remainingMillis());
         TraceSpan span = TraceSpan.current().start(call.address());
         return wire.<A>request(call.address(), new Traced<>(question, span), options)
                 .map(Message::body)

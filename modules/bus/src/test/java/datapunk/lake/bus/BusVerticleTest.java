@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +97,31 @@ class BusVerticleTest {
         Fault fault = fault(bus.ask(IMPATIENT_CALL, new Ping(List.of())));
         assertEquals("timeout", fault.code());
         assertEquals(Fault.Category.CAPACITY, fault.category());
+    }
+
+    @Test
+    void aCallDuringTheStartOutlastsItsDeadline() throws Exception {
+        Promise<Pong> late = Promise.promise();
+        var ping = new Ping(List.of());
+        bus.answer(IMPATIENT_CALL, _ -> late.future());
+        bus.startup().open();
+        Future<Pong> during = bus.ask(IMPATIENT_CALL, ping);
+        bus.startup().close();
+
+        assertEquals("timeout", fault(bus.ask(IMPATIENT_CALL, ping)).code());
+        late.complete(new Pong(ping));
+        assertSame(ping, got(during).ping());
+    }
+
+    @Test
+    void onlyTemporaryFaultsDuringTheStartAreRetried() {
+        var codes = new LinkedBlockingQueue<>(List.of("too-much", "database-refused", "database-away"));
+        Supplier<Future<Pong>> step = () ->
+                Future.failedFuture(Fault.outside(codes.remove(), "It failed.").exception());
+        bus.startup().open();
+        assertEquals("database-refused", fault(bus.startup().retry(step)).code());
+        bus.startup().close();
+        assertEquals("database-away", fault(bus.startup().retry(step)).code());
     }
 
     @Test
