@@ -24,7 +24,7 @@ import java.util.zip.ZipOutputStream;
  * Writes exports of 200 conversations that run side by side for five years. WhatsApp has two fifths of the messages, half
  * of them in one chat; Messenger, SMS and Telegram have a fifth each. Every call writes the same bytes.
  */
-final class ChatExports {
+public final class ChatExports {
     static final LocalDate FIRST_DAY = LocalDate.of(2019, 1, 1);
     static final int DAYS = 5 * 365;
 
@@ -53,7 +53,7 @@ final class ChatExports {
     }
 
     /** Writes this many messages into a folder, and returns the files. */
-    static List<Path> write(Path folder, int messages) throws IOException {
+    public static List<Path> write(Path folder, int messages) throws IOException {
         var exports = new ChatExports(Files.createDirectories(folder), messages);
         exports.writeWhatsApp(0, messages - 4 * exports.fifth);
         for (int chat = 1; chat < 20; chat++) {

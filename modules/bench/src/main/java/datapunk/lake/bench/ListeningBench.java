@@ -6,14 +6,10 @@ import datapunk.lake.bench.search.SearchClient;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,7 +31,7 @@ final class ListeningBench extends ImportBench {
         check("--plays", plays, 1_000, 1_000_000);
         Path spotify = folder.resolve("Streaming_History_Audio_0.json");
         Path scrobbles = folder.resolve("scrobbles.csv");
-        int records = writeExports(spotify, scrobbles);
+        int records = PlayExports.write(spotify, scrobbles, plays, LocalDate.of(FIRST_YEAR, 1, 1), YEARS * 365);
         try (var lake = startWithoutEmbedding(folder, postgres)) {
             put(
                     "import_wall_s",
@@ -67,37 +63,5 @@ final class ListeningBench extends ImportBench {
         }
         put(name + "_ms", 1000 * median(runs, run -> run[0]));
         put(name + "_sql_ms", 1000 * median(runs, run -> run[1]));
-    }
-
-    /** Few tracks are played often and most rarely. The later half of the plays is also scrobbled. Returns the records. */
-    private int writeExports(Path spotify, Path scrobbles) throws IOException {
-        var random = new Random(1);
-        long first = LocalDate.of(FIRST_YEAR, 1, 1).toEpochDay() * 86_400;
-        try (var json = Files.newBufferedWriter(spotify);
-                var csv = Files.newBufferedWriter(scrobbles)) {
-            csv.write("uts,utc_time,artist,artist_mbid,album,album_mbid,track,track_mbid\n");
-            for (int i = 0; i < plays; i++) {
-                long start = first + ((long) i * YEARS * 365 * 86_400 / plays);
-                int track = (int) Math.pow(plays / 2.0, random.nextDouble());
-                JsonObject play = new JsonObject()
-                        .put("ts", Instant.ofEpochSecond(start + 200).toString())
-                        .put("platform", "android")
-                        .put("ms_played", 200_000)
-                        .put("conn_country", "DE")
-                        .put("master_metadata_track_name", "The song number " + track)
-                        .put("master_metadata_album_artist_name", "Artist " + (track / 8))
-                        .put("master_metadata_album_album_name", "Album " + (track / 4))
-                        .put("spotify_track_uri", String.format(Locale.ROOT, "spotify:track:%022d", track))
-                        .put("reason_start", "trackdone")
-                        .put("reason_end", "trackdone")
-                        .put("shuffle", true);
-                json.write((i == 0 ? "[" : ",\n") + play.encode());
-                if (i >= plays / 2) {
-                    csv.write((start + 1) + ",,Artist " + (track / 8) + ",,,,The song number " + track + ",\n");
-                }
-            }
-            json.write("]");
-        }
-        return (2 * plays) - (plays / 2);
     }
 }

@@ -34,6 +34,7 @@ import picocli.CommandLine.Command;
             LiveBench.class,
             SoakBench.class,
             LargeBench.class,
+            HeavyBench.class,
             FormatsBench.class,
             TimelineBench.class,
             ModesBench.class,

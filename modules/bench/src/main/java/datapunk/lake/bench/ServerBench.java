@@ -70,7 +70,7 @@ abstract class ServerBench implements Callable<Integer> {
     }
 
     /** Lets the process end only when this thread has given up and cleaned. @return to be told when it has */
-    private static CountDownLatch cleanWhenInterrupted() {
+    static CountDownLatch cleanWhenInterrupted() {
         Thread measuring = Thread.currentThread();
         var cleaned = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

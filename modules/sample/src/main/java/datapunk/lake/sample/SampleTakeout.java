@@ -6,12 +6,15 @@ import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.life.TravelMode;
+import datapunk.lake.sample.phone.SamplingIntervals;
+import datapunk.lake.sample.phone.Tracker;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Year;
 import java.time.YearMonth;
@@ -31,6 +34,7 @@ public final class SampleTakeout {
     private static final String HISTORY = "Takeout/Location History (Timeline)/";
 
     private final ZipOutputStream zip;
+    private final LocalDate firstDay;
     private final Year first;
     private final Year last;
     private final List<Trip> hikes = new ArrayList<>();
@@ -38,11 +42,12 @@ public final class SampleTakeout {
     private SemanticMonth month = new SemanticMonth();
     private YearMonth monthOf;
 
-    private SampleTakeout(ZipOutputStream zip, Year first, Year last) {
+    private SampleTakeout(ZipOutputStream zip, LocalDate firstDay, Year last) {
         this.zip = zip;
-        this.first = first;
+        this.firstDay = firstDay;
+        this.first = Year.from(firstDay);
         this.last = last;
-        this.monthOf = first.atMonth(1);
+        this.monthOf = YearMonth.from(firstDay);
         this.everyday = new Everyday(first, last);
     }
 
@@ -71,16 +76,34 @@ public final class SampleTakeout {
     static void write(OutputStream out, Year first, Year last, boolean withPictures) throws IOException {
         ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
         zip.setLevel(Deflater.BEST_SPEED);
-        new SampleTakeout(zip, first, last).write(withPictures);
+        new SampleTakeout(zip, first.atDay(1), last).write(withPictures, Optional.empty());
         zip.finish();
     }
 
-    private void write(boolean withPictures) throws IOException {
+    /** Writes the life from a day until its end, with pictures, as recorded by one phone at these intervals. */
+    public static void writeSince(Path file, LocalDate firstDay, SamplingIntervals intervals) throws IOException {
+        try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            new SampleTakeout(zip, firstDay, Year.of(LifeGenerator.LAST_YEAR))
+                    .write(true, Optional.of(new Tracker(intervals, 1)));
+        }
+    }
+
+    private static List<SampleLife.Recorded> track(Tracker tracker, Episode episode) {
+        List<SampleLife.Recorded> fixes = new ArrayList<>();
+        tracker.follow(
+                episode,
+                fix -> fixes.add(new SampleLife.Recorded(
+                        fix.copy(), Phone.at(fix.millis()).tag())));
+        return fixes;
+    }
+
+    private void write(boolean withPictures, Optional<Tracker> tracker) throws IOException {
         put("Takeout/archive_browser.html", OtherFiles.archiveBrowser(first, last));
         begin(HISTORY + "Records.json");
         RecordsJsonWriter records = new RecordsJsonWriter(zip);
-        tell((_, fixes, _) -> {
-            for (SampleLife.Recorded recorded : fixes) {
+        tell((episode, fixes, _) -> {
+            for (SampleLife.Recorded recorded : tracker.isPresent() ? track(tracker.get(), episode) : fixes) {
                 records.add(recorded.fix(), recorded.device());
             }
         });
@@ -103,7 +126,11 @@ public final class SampleTakeout {
     }
 
     private void tell(SampleLife.Listener listener) throws IOException {
-        SampleLife.tell(first, last, listener);
+        SampleLife.tell(first, last, (episode, fixes, isRecorded) -> {
+            if (!SampleLife.dateOf(episode.end()).isBefore(firstDay)) {
+                listener.accept(episode, fixes, isRecorded);
+            }
+        });
     }
 
     private void addToMonth(Episode episode, List<SampleLife.Recorded> fixes, boolean isRecorded) throws IOException {

@@ -22,11 +22,16 @@ public final class PhotoLibrary {
 
     /** Writes this many photos. */
     public static void write(Path zip, int photos) throws IOException {
-        long first = FIRST.toEpochDay() * 86_400;
+        write(zip, photos, FIRST, DAYS);
+    }
+
+    /** Writes this many photos of another period. */
+    public static void write(Path zip, int photos, LocalDate firstDay, int days) throws IOException {
+        long first = firstDay.toEpochDay() * 86_400;
         try (var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (int i = 0; i < photos; i++) {
-                long second = first + i * (DAYS * 86_400L) / photos;
+                long second = first + i * (days * 86_400L) / photos;
                 out.putNextEntry(new ZipEntry(
                         "Photos/" + LocalDate.ofEpochDay(second / 86_400).getYear() + "/IMG_" + i + ".jpg"));
                 MediaFile.photo(second, 16).write(out);

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Synthetic plain-text emails of 10 to 400 words, evenly spread over a period.
+ * Synthetic plain-text emails, evenly spread over a period.
  *
  * @param seed different seeds give different emails
  */
-public record SampleMailbox(int seed, int emails, Instant start, Duration period) {
+public record SampleMailbox(int seed, int emails, Instant start, Duration period, int minWords, int maxWords) {
     /** Numbers the rows as the lake does, so it may be embedding at the same time. */
     private static final String COPY_EMBEDDING = """
             with given(shard, hashes) as (values (?::int, ?::bigint[])),
@@ -28,6 +28,11 @@ public record SampleMailbox(int seed, int emails, Instant start, Duration period
             select shard, e.hash, one.model, state.last - e.n + 1, one.vector
             from given, state, unnest(hashes) with ordinality e(hash, n), (select model, vector from embedding limit 1) one
             on conflict do nothing""";
+
+    /** Creates a mailbox whose emails have 10 to 400 words. */
+    public SampleMailbox(int seed, int emails, Instant start, Duration period) {
+        this(seed, emails, start, period, 10, 400);
+    }
 
     /** Writes the mailbox into a new folder, and returns its file. */
     public Path write(Path folder) throws IOException {
@@ -60,7 +65,7 @@ public record SampleMailbox(int seed, int emails, Instant start, Duration period
         var subject = new StringBuilder();
         words.words(words.length(2, 9), subject);
         var body = new StringBuilder();
-        words.words(words.length(10, 400), body);
+        words.words(words.length(minWords, maxWords), body);
         Instant time = start.plusSeconds(period.toSeconds() * number / emails);
         return new Entry(
                 time, true, subject.toString(), body.toString(), "person" + words.length(1, 300) + "@example.org");

@@ -1,0 +1,72 @@
+package datapunk.lake.bench.heavy;
+
+import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.bench.search.SearchClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A server process with a heavy life. It can be restarted, and a later run can reuse its folder. */
+public final class HeavyLake implements AutoCloseable {
+    private final Path jar;
+    private final List<String> flags;
+    private final Path folder;
+    private final Map<String, String> settings = new HashMap<>(
+            Map.of("LAKE_BACKUP_KEEP", "0", "LAKE_SEARCH_MEANING", "false", "LAKE_LIMIT_SHARE", "off"));
+    private LakeProcess process;
+
+    /** Starts a jar with these JVM options and environment variables. Its data folder is {@code folder/data}. */
+    public HeavyLake(Path jar, List<String> flags, Path folder, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        this.jar = jar;
+        this.flags = flags;
+        this.folder = folder;
+        this.settings.putAll(settings);
+        process = LakeProcess.start(jar, flags, folder.resolve("data"), this.settings);
+    }
+
+    /** Returns the life that was imported completely into the lake in a folder. */
+    public static Optional<HeavyLife> findLife(Path folder) throws IOException {
+        Path file = folder.resolve("share.txt");
+        return Files.exists(file)
+                ? Optional.of(new HeavyLife(Double.parseDouble(Files.readString(file))))
+                : Optional.empty();
+    }
+
+    /** Imports a life, and waits for everything that is derived from it. */
+    public void fill(HeavyLife life) throws IOException, InterruptedException {
+        JsonObject report = process.awaitEnd(process.importFiles(life.write(folder.resolve("exports"))));
+        if (!"done".equals(report.getString("status"))) {
+            throw new IOException("The import failed: " + report.encode());
+        }
+        awaitDerived();
+        Files.writeString(folder.resolve("share.txt"), Double.toString(life.share()));
+    }
+
+    /** Waits until the timeline and all indexes are up to date. */
+    public void awaitDerived() throws IOException, InterruptedException {
+        new SearchClient(process).awaitWords(1);
+        process.awaitDerived(process.key());
+    }
+
+    /** Returns the current process. */
+    public LakeProcess process() {
+        return process;
+    }
+
+    /** Replaces the process, which may have crashed, with a new one. */
+    public void restart() throws IOException, InterruptedException {
+        process.close();
+        process = LakeProcess.start(jar, flags, folder.resolve("data"), settings);
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        process.close();
+    }
+}
