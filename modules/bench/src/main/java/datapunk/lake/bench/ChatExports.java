@@ -29,7 +29,7 @@ public final class ChatExports {
     static final int DAYS = 5 * 365;
 
     /** The name of the longest conversation. */
-    static final String LONGEST = "Friend 0";
+    public static final String LONGEST = "Friend 0";
 
     private static final int LONGEST_BURST = 20;
     private static final DateTimeFormatter WHATSAPP = DateTimeFormatter.ofPattern("dd/MM/yyyy, HH:mm", Locale.ROOT);

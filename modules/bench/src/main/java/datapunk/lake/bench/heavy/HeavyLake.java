@@ -16,8 +16,8 @@ public final class HeavyLake implements AutoCloseable {
     private final Path jar;
     private final List<String> flags;
     private final Path folder;
-    private final Map<String, String> settings = new HashMap<>(
-            Map.of("LAKE_BACKUP_KEEP", "0", "LAKE_SEARCH_MEANING", "false", "LAKE_LIMIT_SHARE", "off"));
+    private final Map<String, String> settings =
+            new HashMap<>(Map.of("LAKE_BACKUP_KEEP", "0", "LAKE_SEARCH_MEANING", "false", "LAKE_LIMIT_SHARE", "off"));
     private LakeProcess process;
 
     /** Starts a jar with these JVM options and environment variables. Its data folder is {@code folder/data}. */
@@ -63,6 +63,7 @@ public final class HeavyLake implements AutoCloseable {
     public void restart() throws IOException, InterruptedException {
         process.close();
         process = LakeProcess.start(jar, flags, folder.resolve("data"), settings);
+        awaitDerived();
     }
 
     @Override

@@ -40,6 +40,10 @@ public record HeavyLife(double share) {
     private static final int LONG_EMAILS = 10_000;
     private static final int MIME_EMAILS = 21;
 
+    /** This is the most frequent sender of the emails. */
+    private static final String CONTACT =
+            "BEGIN:VCARD\nVERSION:3.0\nFN:Aaron Abel\nEMAIL:person1@example.org\nEND:VCARD\n";
+
     LocalDate firstDay() {
         return END.minusDays(days());
     }
@@ -64,10 +68,11 @@ public record HeavyLife(double share) {
         PhotoLibrary.write(photos, scale(50_000), firstDay(), days());
         files.addAll(List.of(takeout, plays, scrobbles, photos, writeDocuments(folder.resolve("documents.zip"))));
         files.addAll(writeEmails(folder));
+        files.add(Files.writeString(folder.resolve("contact.vcf"), CONTACT));
         return files;
     }
 
-    /** The first emails of the period have about 5 kB each, and fill one page. A few older ones have attachments. */
+    /** The first emails of the period have over 5 kB each, and fill one page. A few older ones have attachments. */
     private List<Path> writeEmails(Path folder) throws IOException {
         int emails = scale(200_000) - MIME_EMAILS;
         int longEmails = Math.min(LONG_EMAILS, emails / 2);
