@@ -31,11 +31,13 @@ public final class Bus {
 
     private final Tracing tracing;
     private final StartupWindow startup;
+    private final ResultMemory results;
 
-    /** A question with the span of its call. */
-    private record Traced<Q>(Q question, TraceSpan span) implements BusMessage {}
+    /** A question with the span and the scope of its call. */
+    private record Traced<Q>(Q question, TraceSpan span, RequestScope scope) implements BusMessage {}
 
-    private Bus(EventBus wire, Tracing tracing, StartupWindow startup) {
+    private Bus(EventBus wire, Tracing tracing, StartupWindow startup, ResultMemory results) {
+        this.results = results;
         this.wire = wire;
         this.tracing = tracing;
         this.startup = startup;
@@ -48,11 +50,16 @@ public final class Bus {
 
     /** The same, with traces. */
     public static Bus of(Vertx vertx, Tracing tracing) {
+        return of(vertx, tracing, ResultMemory.withDefaults());
+    }
+
+    /** The same, with this budget for results. */
+    public static Bus of(Vertx vertx, Tracing tracing, ResultMemory results) {
         EventBus wire = vertx.eventBus();
         wire.registerCodec(new ByReferenceCodec());
         wire.codecSelector(
                 body -> body instanceof BusMessage || body instanceof FaultException ? ByReferenceCodec.NAME : null);
-        return new Bus(wire, tracing, new StartupWindow(vertx));
+        return new Bus(wire, tracing, new StartupWindow(vertx), results);
     }
 
     /** Starts traces. Calls within a trace become its spans. */
@@ -63,6 +70,11 @@ public final class Bus {
     /** While this window is open, no call times out. */
     public StartupWindow startup() {
         return startup;
+    }
+
+    /** The memory that the results of all modules share. */
+    public ResultMemory results() {
+        return results;
     }
 
     /** Receives the end of every call. */
@@ -82,12 +94,22 @@ public final class Bus {
      * @return the answer, or a failure that is always a {@link FaultException}
      */
     public <Q extends BusMessage, A extends BusMessage> Future<A> ask(Call<Q, A> call, Q question) {
+        return ask(call, question, RequestScope.NONE);
+    }
+
+    /**
+     * The same within a scope. Its end cancels the handler's queries, and until then the answer keeps its memory. A call
+     * that times out cancels them in any case.
+     */
+    public <Q extends BusMessage, A extends BusMessage> Future<A> ask(
+            Call<Q, A> call, Q question, RequestScope caller) {
+        RequestScope scope = caller.openChild();
         long begun = System.nanoTime();
         var options = new DeliveryOptions()
                 .setLocalOnly(true)
                 .setSendTimeout(call.deadline().toMillis() * TIMEOUT_FACTOR + startup.remainingMillis());
         TraceSpan span = TraceSpan.current().start(call.address());
-        return wire.<A>request(call.address(), new Traced<>(question, span), options)
+        return wire.<A>request(call.address(), new Traced<>(question, span, scope), options)
                 .map(Message::body)
                 .recover(error -> Future.failedFuture(fault(call.address(), error)))
                 .onComplete(result -> {
@@ -96,6 +118,9 @@ public final class Bus {
                         span.fail(failure.fault().code());
                     }
                     span.end();
+                    if (result.failed() || caller.equals(RequestScope.NONE)) {
+                        scope.close();
+                    }
                     for (CallListener w : callListeners) {
                         w.onCall(call.address(), nanos, result.failed());
                     }
@@ -135,7 +160,9 @@ public final class Bus {
         span.attach();
         Future<A> answer;
         try {
-            answer = handler.apply(message.body().question());
+            answer = message.body()
+                    .scope()
+                    .enter(() -> handler.apply(message.body().question()));
         } catch (Exception e) {
             answer = Future.failedFuture(e);
         }

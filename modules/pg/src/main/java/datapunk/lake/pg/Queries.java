@@ -1,13 +1,14 @@
 package datapunk.lake.pg;
 
+import datapunk.lake.bus.Reservation;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public record Queries(Runner runner, Class<?> beside, Function<Throwable, ? exte
     /** Runs one statement: on a pool if it only reads, otherwise through {@link Writes}. */
     public interface Runner {
         /** The rows of the statement. */
-        Future<RowSet<Row>> run(String sql, Tuple values);
+        Future<? extends Iterable<Row>> run(String sql, Tuple values);
     }
 
     /** With the faults of {@link SqlFaults}. */
@@ -37,10 +38,30 @@ public record Queries(Runner runner, Class<?> beside, Function<Throwable, ? exte
         this(pool, beside, SqlFaults::of);
     }
 
+    /** Reads from a pool for the query that the calling thread runs within the result budget. Its calls block. */
+    public static Queries withinBudget(Pool pool, Class<?> beside) {
+        return new Queries(
+                (sql, values) -> {
+                    Reservation memory = Reservation.current().orElseThrow();
+                    try (var connection = ReadConnection.borrow(pool, memory)) {
+                        ReadConnection.Rows started = connection.start(sql, values, Long.MAX_VALUE);
+                        List<Row> rows = started.get();
+                        // The values that are made from the rows share their texts, but add objects of their own.
+                        memory.add(started.bytes() / 2);
+                        return Future.succeededFuture(rows);
+                    } catch (Exception e) {
+                        return Future.failedFuture(e);
+                    }
+                },
+                beside);
+    }
+
     /** The rows of a statement, each made into a value. */
     public <T> Future<List<T>> list(String name, Function<Row, T> value, @Nullable Object... parameters) {
         return runner.run(Sql.of(beside, name), Tuple.wrap(Arrays.asList(parameters)))
-                .map(rows -> rows.stream().map(value).toList())
+                .map(rows -> StreamSupport.stream(rows.spliterator(), false)
+                        .map(value)
+                        .toList())
                 .recover(error -> Future.failedFuture(faults.apply(error)));
     }
 }

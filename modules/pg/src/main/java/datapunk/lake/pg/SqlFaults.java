@@ -38,6 +38,9 @@ public final class SqlFaults {
             "The database cannot confirm changes because no synchronous standby is responding. This change may or may"
                     + " not have been saved. Try again later.");
 
+    static final Fault TIMED_OUT = new Fault(
+            Fault.Category.CAPACITY, "too-much", "The query timed out. Request a smaller area or a shorter period.");
+
     /** The SQLSTATE of a standby or demoted primary that is asked to write. */
     static final String READ_ONLY = "25006";
 
@@ -101,11 +104,7 @@ public final class SqlFaults {
             return busy();
         }
         if (state.equals("57014")) {
-            return new Fault(
-                            Fault.Category.CAPACITY,
-                            "too-much",
-                            "The query timed out. Request a smaller area or a shorter period.")
-                    .exception();
+            return TIMED_OUT.exception();
         }
         LOG.warning(() -> "event=database-error state=" + state + " why=\"" + ErrorText.of(error) + "\"");
         if (state.startsWith("53")) {
