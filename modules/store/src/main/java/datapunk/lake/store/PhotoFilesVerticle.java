@@ -16,7 +16,7 @@ final class PhotoFilesVerticle extends VerticleBase {
 
     PhotoFilesVerticle(Bus bus, Pool pool) {
         this.bus = bus;
-        this.snapshots = new QuestionHandler(pool);
+        this.snapshots = new QuestionHandler(pool, bus.results());
     }
 
     @Override

@@ -82,10 +82,10 @@ final class StoreVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        var tileHandler = new QuestionHandler(pool);
-        var queryHandler = new QuestionHandler(queryPool);
+        var tileHandler = new QuestionHandler(pool, bus.results());
+        var queryHandler = new QuestionHandler(queryPool, bus.results());
         var ledgers = new Ledgers(pool);
-        var prefetchHandler = new QuestionHandler(prefetchPool);
+        var prefetchHandler = new QuestionHandler(prefetchPool, bus.results());
         bus.answer(StoreApi.ANSWER, question -> {
             var handler = question.region() == QuestionRegion.TILES ? tileHandler : queryHandler;
             return measured(() -> handler.answer(question));

@@ -12,7 +12,6 @@ import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +73,7 @@ public record Feed(Bus bus, Owner owner) {
 
     JsonObject json(Question question) throws IOException {
         Answer answer = bus.ask(StoreApi.ANSWER, question).await();
-        InputStream body = new ByteArrayInputStream(answer.body().copy());
+        InputStream body = answer.body().open();
         try (InputStream in = answer.gzip() ? new GZIPInputStream(body) : body) {
             return new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }

@@ -29,7 +29,7 @@ public final class ExportVerticle extends VerticleBase {
         this.connections = connections;
         this.threads = threads;
         this.bus = bus;
-        this.snapshots = new QuestionHandler(pool);
+        this.snapshots = new QuestionHandler(pool, bus.results());
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class GeofenceVerticle extends VerticleBase {
     public GeofenceVerticle(Bus bus, Pool pool, Pool queryPool, WriteConnections connections, SqlThreads threads) {
         this.bus = bus;
         this.rows = new GeofenceRows(pool);
-        this.snapshots = new QuestionHandler(queryPool);
+        this.snapshots = new QuestionHandler(queryPool, bus.results());
         this.connections = connections;
         this.threads = threads;
     }

@@ -6,10 +6,8 @@ import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
-import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
+import datapunk.lake.store.query.scan.RowBatches;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 
 /** Answers {@link Question.Day}: all fixes and items of one UTC day. */
@@ -20,24 +18,10 @@ final class DayAnswer {
     /** More than one a second. Many phones have more; the answer then says where the points go on. */
     private static final int MAX_FIXES = 100_000;
 
-    /** Days with so many items are {@link LargeAnswers}. */
-    private static final int MANY_ITEMS = 10_000;
-
     private DayAnswer() {}
 
     static Answer of(LakeSnapshot snapshot, Question.Day question) {
-        ItemScan.requireRoom(snapshot, question.period());
-        RowSet<Row> few = ItemScan.begin(snapshot, Wanted.all(question.period(), MANY_ITEMS))
-                .get();
-        if (few.size() < MANY_ITEMS) {
-            return answer(snapshot, question, few);
-        }
-        Wanted all = Wanted.all(question.period(), MAX_ITEMS + 1);
-        return LargeAnswers.build(
-                () -> answer(snapshot, question, ItemScan.begin(snapshot, all).get()));
-    }
-
-    private static Answer answer(LakeSnapshot snapshot, Question.Day question, RowSet<Row> items) {
+        RowBatches items = ItemScan.read(snapshot, Wanted.all(question.period(), MAX_ITEMS + 1));
         var fixes = new PointsAnswer(
                 snapshot,
                 new Question.Points(
@@ -48,21 +32,16 @@ final class DayAnswer {
                         MAX_FIXES,
                         Optional.empty(),
                         Optional.empty()));
-        return JsonAnswer.of(snapshot, 1 << 16, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeStringField("day", LocalDate.ofEpochDay(question.day()).toString());
             out.writeNumberField("generation", snapshot.generation());
             out.writeObjectFieldStart("fixes");
             fixes.writePage(out);
             out.writeEndObject();
-            List<Row> found = items.stream().toList();
-            if (found.size() > MAX_ITEMS) {
-                out.writeStringField(
-                        "features_next",
-                        ItemScan.Cursor.of(found.get(MAX_ITEMS - 1)).text());
+            Optional<String> next = ShapesAnswer.writePage(out, snapshot, items, MAX_ITEMS);
+            if (next.isPresent()) {
+                out.writeStringField("features_next", next.get());
             }
-            out.writeArrayFieldStart("features");
-            ShapesAnswer.write(out, found.subList(0, Math.min(found.size(), MAX_ITEMS)));
-            out.writeEndArray();
         });
     }
 }

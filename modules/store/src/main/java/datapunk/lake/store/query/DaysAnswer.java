@@ -39,7 +39,7 @@ final class DaysAnswer {
         var days = new DaysAnswer(snapshot, AreaFilter.of(question.area()), question.period());
         TreeMap<Integer, Long> found = days.count(true);
         Map<Integer, Town> names = days.names();
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("days");
             for (var day : found.entrySet()) {
                 Town town = names.getOrDefault(day.getKey(), Town.UNKNOWN);

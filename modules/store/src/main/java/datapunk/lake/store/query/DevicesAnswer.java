@@ -12,7 +12,7 @@ final class DevicesAnswer {
     private DevicesAnswer() {}
 
     static Answer of(LakeSnapshot snapshot, Question.Devices question) {
-        return JsonAnswer.of(snapshot, 1 << 10, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("devices");
             for (Row row : snapshot.rows("devices")) {
                 out.writeStartObject();

@@ -21,8 +21,10 @@ import java.util.TreeMap;
 public final class FixTables {
     private static final int MAX_DAYS = 31;
 
-    /** A fix takes 72 bytes, so the tables may fill a little over a quarter of the heap. */
-    private static final int HEAP_PER_FIX = 256;
+    private static final int BYTES_PER_FIX = 72;
+
+    private static final Fault TOO_MANY = Fault.user(
+            "too-many-days", "These days have too many points for the memory. Request fewer days, or pages of points.");
 
     private FixTables() {}
 
@@ -51,13 +53,9 @@ public final class FixTables {
         List<StoredPart> parts = BlockScan.parts(snapshot, keys, Period.ALWAYS);
         Map<DayKey, Integer> sizes = new TreeMap<>();
         parts.forEach(part -> sizes.merge(part.key(), part.size(), Integer::sum));
-        if (sizes.values().stream().mapToLong(n -> n).sum()
-                > Runtime.getRuntime().maxMemory() / HEAP_PER_FIX) {
-            throw Fault.user(
-                            "too-many-days",
-                            "These days have too many points for the memory. Request fewer days, or pages of points.")
-                    .exception();
-        }
+        snapshot.memory().refuseWith(TOO_MANY);
+        snapshot.memory()
+                .add(BYTES_PER_FIX * sizes.values().stream().mapToLong(n -> n).sum());
         Map<DayKey, FixTable> days = new TreeMap<>();
         TimeOrder.each(snapshot, parts, Optional.empty(), (of, row) -> {
             days.computeIfAbsent(of.key(), key -> new FixTable(sizes.getOrDefault(key, 0)))

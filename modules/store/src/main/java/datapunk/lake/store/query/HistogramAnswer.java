@@ -22,7 +22,7 @@ final class HistogramAnswer {
         TreeMap<Integer, Long> bins = question.byDay()
                 ? DaysAnswer.counts(snapshot, AreaFilter.EVERYWHERE, question.period())
                 : byMonth(snapshot, question.period());
-        return JsonAnswer.of(snapshot, 1 << 13, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeStringField("by", question.byDay() ? "day" : "month");
             out.writeArrayFieldStart("bins");
             for (var bin : bins.entrySet()) {

@@ -64,7 +64,7 @@ final class NearestAnswer {
     private Answer answer() {
         List<Found> nearest = search();
         Map<DayKey, FixTable> tables = readRows(nearest);
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             var rows = new FixRowWriter(out);
             rows.begin("distance");
             for (Found found : nearest) {

@@ -58,7 +58,7 @@ final class PointsAnswer {
                     .exception();
         }
         var points = new PointsAnswer(snapshot, question);
-        return JsonAnswer.of(snapshot, 1 << 14, points::write);
+        return JsonAnswer.of(snapshot, points::write);
     }
 
     private static long deviceId(String hex) {
@@ -123,11 +123,11 @@ final class PointsAnswer {
         if (!matches(of, row)) {
             return true;
         }
-        if (given == limit) {
+        if (last.isPresent()) {
             return false;
         }
         given++;
-        if (given == limit) {
+        if (given == limit || snapshot.memory().isPageFull()) {
             last = Optional.of(Cursor.of(of.key().stream(), of.table(), row));
         }
         try {

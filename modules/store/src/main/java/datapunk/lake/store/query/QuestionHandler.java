@@ -1,6 +1,8 @@
 package datapunk.lake.store.query;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
@@ -70,6 +72,7 @@ public final class QuestionHandler {
             entry(Question.Life.class, LifeAnswer::of));
 
     private final Pool pool;
+    private final ResultMemory memory;
     private final Executor threads;
 
     /**
@@ -77,7 +80,8 @@ public final class QuestionHandler {
      *
      * @param pool connections; they should cache prepared statements and plan them anew for each use
      */
-    public QuestionHandler(Pool pool) {
+    public QuestionHandler(Pool pool, ResultMemory memory) {
+        this.memory = memory;
         this.pool = pool;
         var factory = Thread.ofVirtual().name("question-", 0).factory();
         this.threads = TraceSpan.propagating(task -> factory.newThread(task).start());
@@ -96,17 +100,20 @@ public final class QuestionHandler {
     /**
      * The result of reading a snapshot of an owner's lake, or a failure that is a {@link FaultException}. When the connection to the database breaks,
      * it is read once more on another one: the pool may have held connections of a database that has restarted.
+     * The work also starts again after it has waited for memory, and is cancelled when the current scope closes.
      */
     public <T> Future<T> read(Owner owner, Function<LakeSnapshot, T> work) {
-        return readOnce(owner, work)
+        RequestScope scope = RequestScope.current();
+        return readOnce(owner, scope, work)
                 .recover(error ->
                         error instanceof FaultException e && e.fault().code().equals(SqlFaults.AWAY)
-                                ? readOnce(owner, work)
+                                ? readOnce(owner, scope, work)
                                 : Future.failedFuture(error));
     }
 
-    private <T> Future<T> readOnce(Owner owner, Function<LakeSnapshot, T> work) {
-        var reading = CompletableFuture.supplyAsync(() -> LakeSnapshot.of(pool, owner, work), threads);
+    private <T> Future<T> readOnce(Owner owner, RequestScope scope, Function<LakeSnapshot, T> work) {
+        var reading = CompletableFuture.supplyAsync(
+                () -> memory.run(owner, scope, reserved -> LakeSnapshot.of(pool, reserved, owner, work)), threads);
         return Future.fromCompletionStage(reading).recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 

@@ -6,7 +6,6 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
-import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.block.DaySlice;
@@ -30,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -43,13 +40,12 @@ final class SeriesAnswer {
     /** Days of which every measurement, or every minute, is told in one answer. */
     private static final int MAX_DETAILED_DAYS = 31;
 
-    /** Each device has days of its own, so their number alone does not limit the memory. */
-    private static final int MAX_LIVE_VALUES = 500_000;
+    /** The usual size of a measurement in the response, by which a hopeless request is refused before it is read. */
+    private static final int BYTES_PER_VALUE = 25;
 
-    private static final int MANY_VALUES = 100_000;
-
-    /** Each takes about 25 bytes in the answer. */
-    private static final long MAX_VALUES = Runtime.getRuntime().maxMemory() / 256;
+    private static final Fault TOO_MANY = Fault.user(
+            "period-too-long",
+            "Too many measurements for one response. Request a shorter period, or aggregate by quarter, hour or day.");
 
     private static final int FIRST_DAY = -800_000;
     private static final int LAST_DAY = 3_000_000;
@@ -77,24 +73,19 @@ final class SeriesAnswer {
                             "Request at most 31 days at a time, or aggregate by quarter, hour or day.")
                     .exception();
         }
-        List<SourceDay<StoredPart>> parts = step == Step.NONE || step == Step.MINUTE
-                ? SeriesScan.parts(snapshot, question.kind(), from, to, period)
-                : List.of();
-        if (count(parts, Feed::isLive) > MAX_LIVE_VALUES
-                || (step == Step.NONE && count(parts, _ -> true) > MAX_VALUES)) {
-            throw Fault.user(
-                            "period-too-long",
-                            "Too many measurements for one response. Request a shorter period, or aggregate by quarter, hour"
-                                    + " or day.")
-                    .exception();
+        List<SourceDay<StoredPart>> parts =
+                step == Step.NONE ? SeriesScan.parts(snapshot, question.kind(), from, to, period) : List.of();
+        snapshot.memory().refuseWith(TOO_MANY);
+        long values = parts.stream().mapToLong(part -> part.content().size()).sum();
+        if (values * BYTES_PER_VALUE > snapshot.memory().remaining()) {
+            throw TOO_MANY.exception();
         }
-        Supplier<Answer> answer = () -> write(snapshot, from, to, parts);
-        return step == Step.NONE && count(parts, _ -> true) > MANY_VALUES ? LargeAnswers.build(answer) : answer.get();
+        return write(snapshot, from, to, parts);
     }
 
     private Answer write(LakeSnapshot snapshot, int from, int to, List<SourceDay<StoredPart>> parts) {
         Step step = question.step();
-        return JsonAnswer.of(snapshot, 1 << 14, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeStringField("kind", question.kind().code());
             out.writeStringField("unit", question.kind().unit());
             if (step == Step.NONE) {
@@ -142,13 +133,6 @@ final class SeriesAnswer {
     private static void endSource(JsonGenerator out) throws IOException {
         out.writeEndArray();
         out.writeEndObject();
-    }
-
-    private static long count(List<SourceDay<StoredPart>> parts, Predicate<String> feeds) {
-        return parts.stream()
-                .filter(part -> feeds.test(part.feed()))
-                .mapToLong(part -> part.content().size())
-                .sum();
     }
 
     private void values(JsonGenerator out, LakeSnapshot snapshot, List<SourceDay<StoredPart>> parts)

@@ -12,12 +12,13 @@ import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.RowBatches;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,27 +46,23 @@ final class ShapesAnswer {
                 question.after().map(ItemScan.Cursor::parse),
                 question.limit() + 1,
                 false);
-        List<Row> found = new ArrayList<>();
-        ItemScan.begin(snapshot, wanted).get().forEach(found::add);
-        boolean more = found.size() > question.limit();
-        List<Row> page = found.subList(0, Math.min(found.size(), question.limit()));
-        return JsonAnswer.geo(snapshot, 1 << 14, out -> {
+        RowBatches rows = ItemScan.read(snapshot, wanted);
+        return JsonAnswer.geo(snapshot, out -> {
             out.writeStringField("type", "FeatureCollection");
-            out.writeBooleanField("more", more);
-            if (more) {
-                out.writeStringField("next", ItemScan.Cursor.of(page.getLast()).text());
+            Optional<String> next = writePage(out, snapshot, rows, question.limit());
+            out.writeBooleanField("more", next.isPresent());
+            if (next.isPresent()) {
+                out.writeStringField("next", next.get());
             }
-            out.writeArrayFieldStart("features");
-            write(out, page);
-            out.writeEndArray();
         });
     }
 
-    /** Writes items. */
-    static void write(JsonGenerator out, Iterable<Row> rows) throws IOException {
-        for (Row row : rows) {
-            write(out, row);
-        }
+    /** Writes the field {@code features}, and returns the cursor of the next page if there is one. */
+    static Optional<String> writePage(JsonGenerator out, LakeSnapshot snapshot, RowBatches rows, int limit)
+            throws IOException {
+        out.writeFieldName("features");
+        return JsonAnswer.writePage(out, snapshot, rows, limit, ShapesAnswer::write)
+                .map(last -> ItemScan.Cursor.of(last).text());
     }
 
     private static void write(JsonGenerator out, Row row) throws IOException {

@@ -16,7 +16,7 @@ final class SourcesAnswer {
 
     static Answer of(LakeSnapshot snapshot, Question.Sources question) {
         Map<Long, Long> fixes = count(snapshot);
-        return JsonAnswer.of(snapshot, 1 << 10, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("sources");
             for (Row row : snapshot.rows("sources")) {
                 out.writeStartObject();

@@ -27,7 +27,7 @@ final class SummaryAnswer {
     static Answer of(LakeSnapshot snapshot, Question.Summary question) {
         var summary = new SummaryAnswer(snapshot);
         summary.count();
-        return JsonAnswer.of(snapshot, 1 << 11, summary::write);
+        return JsonAnswer.of(snapshot, summary::write);
     }
 
     private void count() {

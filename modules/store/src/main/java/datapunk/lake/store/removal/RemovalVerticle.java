@@ -52,7 +52,7 @@ public final class RemovalVerticle extends VerticleBase {
     /** Finds the items of entries through this pool. */
     public RemovalVerticle(Bus bus, Pool pool, Writing writing) {
         this.bus = bus;
-        this.snapshots = new QuestionHandler(pool);
+        this.snapshots = new QuestionHandler(pool, bus.results());
         this.writing = writing;
     }
 

@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 
 /**
  * Builds the view of some days. Names, distances, time zones and bounds are all taken from what remains after clipping,
@@ -45,9 +44,6 @@ final class DaysView {
 
     /** Routes with more points in all are thinned, so that a view fits into memory and onto a phone. */
     private static final int MAX_POINTS = 100_000;
-
-    private static final int STAYS_PER_PAGE = 5000;
-    private static final int MOVES_PER_PAGE = 100;
 
     private final LakeSnapshot snapshot;
     private final RouteClipper clipper;
@@ -83,8 +79,8 @@ final class DaysView {
         if (!days.isEmpty()) {
             var period = new Period(days.getFirst().start(), days.getLast().end());
             int step = chooseStep(period);
-            visitRows("stay", STAY_COLUMNS, period, STAYS_PER_PAGE, row -> addStay(row, days));
-            visitRows("move", MOVE_COLUMNS, period, MOVES_PER_PAGE, row -> addMove(row, days, step));
+            LifeScan.rows(snapshot, "stay", STAY_COLUMNS, period).forEachRemaining(row -> addStay(row, days));
+            LifeScan.rows(snapshot, "move", MOVE_COLUMNS, period).forEachRemaining(row -> addMove(row, days, step));
         }
         if (content.photos().filter(List::isEmpty).isEmpty()) {
             UUID[] items =
@@ -105,15 +101,6 @@ final class DaysView {
                 .next()
                 .getLong(0);
         return (int) Math.max(1, Math.ceilDiv(points, MAX_POINTS));
-    }
-
-    private void visitRows(String table, String columns, Period period, int pageSize, Consumer<Row> visitor) {
-        Optional<String> after = Optional.empty();
-        do {
-            List<Row> page = LifeScan.rows(snapshot, table, columns, period, pageSize, after);
-            page.forEach(visitor);
-            after = page.size() > pageSize ? Optional.of(LifeScan.cursor(page.getLast())) : Optional.empty();
-        } while (after.isPresent());
     }
 
     private void addStay(Row row, List<LocalDay> days) {

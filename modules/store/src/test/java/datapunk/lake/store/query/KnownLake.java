@@ -1,5 +1,6 @@
 package datapunk.lake.store.query;
 
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Observations;
@@ -81,7 +82,7 @@ public final class KnownLake implements AutoCloseable {
                 .using(vertx)
                 .build();
         writes = new Writes(pool, new WriteGate());
-        questionHandler = new QuestionHandler(pool);
+        questionHandler = new QuestionHandler(pool, ResultMemory.withDefaults());
     }
 
     /** Commits a file of fixes and items without updating the index. */

@@ -25,16 +25,16 @@ final class Appointments {
 
     private final Period period;
     private final Whereabouts whereabouts;
-    private final EntryBudget budget;
+    private final EntryMemory budget;
 
-    private Appointments(Period period, Whereabouts whereabouts, EntryBudget budget) {
+    private Appointments(Period period, Whereabouts whereabouts, EntryMemory budget) {
         this.period = period;
         this.whereabouts = whereabouts;
         this.budget = budget;
     }
 
     /** The appointments. Only those that take place in the period are read from the database. */
-    static List<Told> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    static List<Told> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryMemory budget) {
         var appointments = new Appointments(period, whereabouts, budget);
         var exact = new Window(period.from(), period.to());
         var wide = new Window(period.from() - CONTEXT, period.to() + CONTEXT);

@@ -7,7 +7,6 @@ import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.calendar.Occurrences;
 import datapunk.lake.timeline.calendar.Series;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.lang.ref.SoftReference;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -63,7 +62,7 @@ record Calendar(String hash, List<Appointment> appointments) {
         return calendar.appointments();
     }
 
-    private static List<Appointment> parse(RowSet<Row> rows) {
+    private static List<Appointment> parse(List<Row> rows) {
         Map<String, String> replaced = rows.stream()
                 .filter(row -> !text(row, RECURRENCE_ID).isEmpty())
                 .collect(Collectors.groupingBy(

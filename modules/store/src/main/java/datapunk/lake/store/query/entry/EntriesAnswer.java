@@ -16,6 +16,9 @@ import datapunk.lake.timeline.life.Position;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -36,17 +39,22 @@ public final class EntriesAnswer {
                     .exception();
         }
         var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
-        try (var budget = new EntryBudget()) {
-            return answer(snapshot, Things.in(snapshot, period, whereabouts, budget), whereabouts);
+        try (var budget = new EntryMemory()) {
+            return answer(
+                    snapshot, new ArrayDeque<>(Things.in(snapshot, period, whereabouts, budget)), whereabouts, budget);
         }
     }
 
-    private static Answer answer(LakeSnapshot snapshot, List<List<Told>> things, Whereabouts whereabouts) {
+    /** Drops each thing as it is written, so that the response takes its place in memory. */
+    private static Answer answer(
+            LakeSnapshot snapshot, Deque<List<Told>> things, Whereabouts whereabouts, EntryMemory budget) {
         Positions positions = positions(snapshot, things);
-        return JsonAnswer.of(snapshot, size(things), out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("entries");
             var sessions = new ListeningSessions();
-            for (List<Told> thing : things) {
+            while (!things.isEmpty()) {
+                List<Told> thing = things.remove();
+                thing.forEach(told -> budget.remove(told.length()));
                 out.writeStartObject();
                 brief(out, thing, whereabouts, positions);
                 if (thing.getFirst().isAudio()) {
@@ -60,7 +68,7 @@ public final class EntriesAnswer {
     }
 
     /** Where the user was when those of some things were taken that are photos without a position. */
-    static Positions positions(LakeSnapshot snapshot, List<List<Told>> things) {
+    static Positions positions(LakeSnapshot snapshot, Collection<List<Told>> things) {
         return new Positions(
                 RowSource.of(snapshot),
                 things.stream()
@@ -74,14 +82,6 @@ public final class EntriesAnswer {
                 && !isPositionDeleted(thing)
                 && !thing.getFirst().details().isDateOnly()
                 && first(thing, told -> told.details().point()).isEmpty();
-    }
-
-    /** An estimate of the response in bytes, so that a large buffer rarely has to be doubled. */
-    private static int size(List<List<Told>> things) {
-        return 200
-                + things.stream()
-                        .mapToInt(thing -> 200 + thing.getFirst().length())
-                        .sum();
     }
 
     /** Writes a thing in brief that is not a photo, so that it needs no inferred position. */

@@ -32,7 +32,7 @@ public final class EntryAnswer {
                                 .exception());
         long at = thing.getFirst().entry().start();
         var whereabouts = new Whereabouts(snapshot, new Period(at, at + 1), viewer);
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             EntriesAnswer.brief(out, thing, whereabouts, EntriesAnswer.positions(snapshot, List.of(thing)));
             out.writeArrayFieldStart("statements");
             for (Told told : thing) {

@@ -55,7 +55,7 @@ public final class EntryDaysAnswer {
         }
         for (Period period : isDerived ? List.<Period>of() : periodsOfPhotos(snapshot)) {
             var whereabouts = new Whereabouts(snapshot, period, zone);
-            try (var budget = new EntryBudget()) {
+            try (var budget = new EntryMemory()) {
                 for (List<Told> photo : Things.photos(snapshot, period, whereabouts, budget)) {
                     Instant start =
                             Instant.ofEpochMilli(photo.getFirst().entry().start());
@@ -63,7 +63,7 @@ public final class EntryDaysAnswer {
                 }
             }
         }
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("days");
             for (Map.Entry<LocalDate, Long> day : days.descendingMap().entrySet()) {
                 out.writeStartObject();
@@ -85,7 +85,7 @@ public final class EntryDaysAnswer {
         for (int i = 0; i < newestFirst.size(); i++) {
             items += newestFirst.get(i).getLong(1);
             boolean isLast = i == newestFirst.size() - 1;
-            if (items >= EntryBudget.PAGE || isLast) {
+            if (items >= EntryMemory.PAGE || isLast) {
                 long from = (newestFirst.get(i).getInteger(0) - (isLast ? 1 : 0)) * Fix.DAY;
                 periods.add(new Period(from, to));
                 to = from;

@@ -29,10 +29,10 @@ public final class ListeningAnswer {
     public static Answer of(LakeSnapshot snapshot, EntryQuestions.Listening question) {
         NavigableMap<Long, Period> wanted = new TreeMap<>();
         question.periods().forEach(period -> wanted.put(period.from(), period));
-        try (var budget = new EntryBudget()) {
+        try (var budget = new EntryMemory()) {
             var tally = new ListeningTally(budget);
             for (Period batch : batches(snapshot, wanted)) {
-                try (var batchBudget = new EntryBudget()) {
+                try (var batchBudget = new EntryMemory()) {
                     for (List<Told> play : Things.audio(snapshot, batch, ZoneId.of(question.zone()), batchBudget)) {
                         long start = play.getFirst().entry().start();
                         if (overlaps(wanted, start, start + 1)) {
@@ -41,7 +41,7 @@ public final class ListeningAnswer {
                     }
                 }
             }
-            return JsonAnswer.of(snapshot, 1 << 12, out -> tally.write(out, question.limit()));
+            return JsonAnswer.of(snapshot, out -> tally.write(out, question.limit()));
         }
     }
 

@@ -32,7 +32,7 @@ final class ListeningTally {
             .thenComparing(count -> count.name)
             .thenComparing(count -> count.artist);
 
-    private final EntryBudget budget;
+    private final EntryMemory budget;
     private final Count total = new Count("", "");
     private final Map<String, Count> artists = new HashMap<>();
     private final Map<String, Count> tracks = new HashMap<>();
@@ -63,7 +63,7 @@ final class ListeningTally {
         }
     }
 
-    ListeningTally(EntryBudget budget) {
+    ListeningTally(EntryMemory budget) {
         this.budget = budget;
     }
 

@@ -98,7 +98,7 @@ public final class PhotoFiles {
     }
 
     private static List<PhotoGroup> around(LakeSnapshot snapshot, Period period) {
-        try (var budget = new EntryBudget()) {
+        try (var budget = new EntryMemory()) {
             return Photos.around(
                     RowSource.of(snapshot), new Period(period.from() - ZONE_MARGIN, period.to() + ZONE_MARGIN), budget);
         }

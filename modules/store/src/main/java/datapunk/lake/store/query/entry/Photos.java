@@ -43,13 +43,13 @@ public final class Photos {
 
     private final RowSource source;
     private final Period period;
-    private final EntryBudget budget;
+    private final EntryMemory budget;
     private final PhotoEdits edits;
     private final Map<Key, StoredMedia> found = new HashMap<>();
     private final Set<Stem> known = new HashSet<>();
     private final List<Stem> unsearched = new ArrayList<>();
 
-    private Photos(RowSource source, Period period, EntryBudget budget) {
+    private Photos(RowSource source, Period period, EntryMemory budget) {
         this.source = source;
         this.period = period;
         this.budget = budget;
@@ -60,7 +60,7 @@ public final class Photos {
      * The photos that have any item in a period, at their stored times. The item whose time counts is first; it may be
      * outside the period.
      */
-    static List<PhotoGroup> around(RowSource source, Period period, EntryBudget budget) {
+    static List<PhotoGroup> around(RowSource source, Period period, EntryMemory budget) {
         var photos = new Photos(source, period, budget);
         photos.loadPeriod();
         photos.loadRetimed();
@@ -69,7 +69,7 @@ public final class Photos {
 
     /** The photos that have any item in a period. */
     public static List<Photo> in(RowSource source, Period period) {
-        try (var budget = new EntryBudget()) {
+        try (var budget = new EntryMemory()) {
             return around(source, period, budget).stream().map(Photo::of).toList();
         }
     }
@@ -80,7 +80,7 @@ public final class Photos {
     }
 
     static List<PhotoGroup> groupUndated(RowSource source, List<UUID> items) {
-        try (var budget = new EntryBudget()) {
+        try (var budget = new EntryMemory()) {
             var photos = new Photos(source, new Period(0, 0), budget);
             source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new))
                     .forEach(photos::add);
@@ -95,14 +95,14 @@ public final class Photos {
         UUID payload = id;
         List<Row> page;
         do {
-            page = source.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryBudget.PAGE);
+            page = source.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryMemory.PAGE);
             for (Row row : page) {
                 add(row);
                 time = row.getOffsetDateTime(ItemScan.START);
                 id = row.getUUID(ItemScan.ID);
                 payload = row.getUUID(StoredMedia.PAYLOAD);
             }
-        } while (page.size() == EntryBudget.PAGE);
+        } while (page.size() == EntryMemory.PAGE);
     }
 
     private void loadRetimed() {
@@ -131,7 +131,7 @@ public final class Photos {
                     some.stream().map(Stem::beyond).toArray(String[]::new),
                     most + 1);
             if (rows.size() > most) {
-                throw EntryBudget.exceeded();
+                throw EntryMemory.TOO_MANY.exception();
             }
             // A range also holds other names, such as IMG-20190602.jpg for the stem IMG.
             Set<UUID> related = new HashSet<>();

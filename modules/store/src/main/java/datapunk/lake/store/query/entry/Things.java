@@ -5,15 +5,12 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.AudioScan;
 import datapunk.lake.store.query.scan.ItemScan;
-import datapunk.lake.store.query.scan.ItemScan.Cursor;
 import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import datapunk.lake.timeline.entry.Play;
 import datapunk.lake.timeline.entry.PlayMatcher;
-import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +48,7 @@ final class Things {
     private Things() {}
 
     /** The things that overlap a period in the order of their start, each with the most telling statement first. */
-    static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryMemory budget) {
         List<Told> all = items(snapshot, period, whereabouts, budget);
         Set<String> ofOthers = snapshot.ofOthers(
                 all.stream().map(told -> told.entry().source()).toList());
@@ -74,7 +71,7 @@ final class Things {
     }
 
     /** The plays of audio that start in a period, in no order, each with its most exact record first. */
-    static List<List<Told>> audio(LakeSnapshot snapshot, Period period, ZoneId zone, EntryBudget budget) {
+    static List<List<Told>> audio(LakeSnapshot snapshot, Period period, ZoneId zone, EntryMemory budget) {
         List<Told> all = new ArrayList<>();
         AudioScan.read(snapshot, widened(period), row -> {
             Told told = Told.of(row).convertedFrom(zone);
@@ -134,13 +131,13 @@ final class Things {
             return Stream.of();
         }
         var period = new Period(id.time() - margin, id.time() + margin + 1);
-        try (var budget = new EntryBudget()) {
+        try (var budget = new EntryMemory()) {
             return in(snapshot, period, new Whereabouts(snapshot, period, viewer), budget).stream();
         }
     }
 
     /** The photos and videos of a period, in no order. */
-    static List<List<Told>> photos(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    static List<List<Told>> photos(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryMemory budget) {
         Period wide = widened(period);
         List<List<Told>> photos = Photos.around(RowSource.of(snapshot), wide, budget).stream()
                 .filter(PhotoGroup::isShown)
@@ -158,22 +155,15 @@ final class Things {
                 .toList();
     }
 
-    private static List<Told> items(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    private static List<Told> items(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryMemory budget) {
         List<Told> all = new ArrayList<>();
-        Optional<Cursor> after = Optional.empty();
-        RowSet<Row> page;
-        do {
-            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), KINDS, after, EntryBudget.PAGE))
-                    .get();
-            for (Row row : page) {
-                after = Optional.of(Cursor.of(row));
-                if (row.getOffsetDateTime(ItemScan.START) != null) {
-                    Told told = Told.of(row).converted(whereabouts);
-                    budget.add(told.length());
-                    all.add(told);
-                }
+        ItemScan.read(snapshot, Wanted.brief(widened(period), KINDS)).forEachRemaining(row -> {
+            if (row.getOffsetDateTime(ItemScan.START) != null) {
+                Told told = Told.of(row).converted(whereabouts);
+                budget.add(told.length());
+                all.add(told);
             }
-        } while (page.size() == EntryBudget.PAGE);
+        });
         return all;
     }
 

@@ -38,7 +38,7 @@ public final class WorkoutAnswer {
         List<String> sources =
                 workout.stream().map(told -> told.entry().source()).toList();
         var recording = WorkoutRecording.read(snapshot, reported, sources);
-        return JsonAnswer.of(snapshot, 1 << 15, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             EntriesAnswer.brief(out, workout, new Whereabouts(snapshot, new Period(start, start + 1), viewer));
             out.writeStringField("sport", WorkoutsAnswer.sport(workout).name().toLowerCase(Locale.ROOT));
             WorkoutWriter.write(out, recording, question.inMiles() ? MILE : 1000);

@@ -14,9 +14,9 @@ import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import datapunk.lake.timeline.entry.Sport;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class WorkoutsAnswer {
         var answer = new WorkoutsAnswer(snapshot, question);
         List<List<Told>> workouts = answer.read();
         Positions positions = EntriesAnswer.positions(snapshot, workouts);
-        return JsonAnswer.of(snapshot, 1 << 13, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("workouts");
             for (List<Told> workout : workouts.subList(0, Math.min(workouts.size(), question.limit()))) {
                 out.writeStartObject();
@@ -85,8 +85,9 @@ public final class WorkoutsAnswer {
         Map<Entry, Told> records = new HashMap<>();
         Optional<Cursor> position = Optional.empty();
         while (true) {
-            RowSet<Row> page = ItemScan.begin(snapshot, new Wanted(period, null, KINDS, true, position, size, true))
-                    .get();
+            List<Row> page = new ArrayList<>();
+            ItemScan.read(snapshot, new Wanted(period, null, KINDS, true, position, size, true))
+                    .forEachRemaining(page::add);
             Set<String> ofOthers = snapshot.ofOthers(
                     page.stream().map(row -> row.getString(ItemScan.FEED)).toList());
             for (Row row : page) {

@@ -18,7 +18,6 @@ import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.life.Position;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -26,7 +25,6 @@ import java.util.List;
 
 /** Encodes the results of the queries about photos. */
 public final class GalleryAnswers {
-    private static final int PHOTO_BYTES = 360;
     /** A cluster covers an eighth of a tile's width. */
     private static final int CLUSTER_LEVELS = 3;
 
@@ -40,7 +38,7 @@ public final class GalleryAnswers {
                 .page(question.newestFirst(), question.skip(), question.limit() + 1).stream()
                         .toList();
         boolean hasMore = rows.size() > question.limit();
-        return JsonAnswer.of(snapshot, PHOTO_BYTES * rows.size(), out -> {
+        return JsonAnswer.of(snapshot, out -> {
             photos(out, hasMore ? rows.subList(0, question.limit()) : rows, question.filter());
             out.writeBooleanField("more", hasMore);
         });
@@ -48,8 +46,8 @@ public final class GalleryAnswers {
 
     /** The days with photos, newest first, and the number of undated ones. */
     public static Answer days(LakeSnapshot snapshot, GalleryQuestions.Days question) {
-        RowSet<Row> rows = new GalleryScan(snapshot, question.filter()).days();
-        return JsonAnswer.of(snapshot, 36 * rows.size(), out -> {
+        List<Row> rows = new GalleryScan(snapshot, question.filter()).days();
+        return JsonAnswer.of(snapshot, out -> {
             long total = 0;
             long undated = 0;
             out.writeArrayFieldStart("days");
@@ -73,9 +71,9 @@ public final class GalleryAnswers {
 
     /** The albums, each with one of its photos. */
     public static Answer albums(LakeSnapshot snapshot, GalleryQuestions.Albums question) {
-        RowSet<Row> rows = new GalleryScan(snapshot, question.filter()).albums();
+        List<Row> rows = new GalleryScan(snapshot, question.filter()).albums();
         ZoneId viewer = ZoneId.of(question.filter().zone());
-        return JsonAnswer.of(snapshot, (PHOTO_BYTES + 160) * rows.size(), out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("albums");
             for (Row row : rows) {
                 out.writeStartObject();
@@ -105,7 +103,7 @@ public final class GalleryAnswers {
     public static Answer sample(LakeSnapshot snapshot, GalleryQuestions.Sample question) {
         List<Row> rows = new GalleryScan(snapshot, question.filter())
                 .sample(question.limit()).stream().toList();
-        return JsonAnswer.of(snapshot, PHOTO_BYTES * rows.size(), out -> {
+        return JsonAnswer.of(snapshot, out -> {
             photos(out, rows, question.filter());
             out.writeNumberField("total", rows.isEmpty() ? 0 : rows.getFirst().getLong(GalleryScan.MORE));
         });
@@ -113,7 +111,7 @@ public final class GalleryAnswers {
 
     /** The clusters, largest first; fault {@code too-many-clusters}. */
     public static Answer clusters(LakeSnapshot snapshot, GalleryQuestions.Clusters question) {
-        RowSet<Row> rows = new GalleryScan(snapshot, question.filter())
+        List<Row> rows = new GalleryScan(snapshot, question.filter())
                 .clusters(question.zoom() + CLUSTER_LEVELS, MAX_CLUSTERS + 1);
         if (rows.size() > MAX_CLUSTERS) {
             throw Fault.user(
@@ -122,7 +120,7 @@ public final class GalleryAnswers {
                     .exception();
         }
         ZoneId viewer = ZoneId.of(question.filter().zone());
-        return JsonAnswer.of(snapshot, (PHOTO_BYTES + 80) * rows.size(), out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("clusters");
             for (Row row : rows) {
                 out.writeStartObject();
@@ -150,7 +148,7 @@ public final class GalleryAnswers {
                 .or(() -> PhotoFiles.findPhoto(snapshot, id)
                         .flatMap(photo -> scan.single(photo).stream().findFirst()))
                 .orElseThrow(GalleryQuestions.PHOTO_UNKNOWN::exception);
-        return JsonAnswer.of(snapshot, PHOTO_BYTES, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             photo(out, row, ZoneId.of(question.zone()));
             String[] albums = row.getArrayOfStrings(GalleryScan.MORE);
             if (albums.length > 0) {

@@ -6,14 +6,16 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
+import datapunk.lake.store.query.scan.RowBatches;
 import datapunk.lake.timeline.life.Gap;
 import datapunk.lake.timeline.life.LocalDay;
 import datapunk.lake.timeline.life.LocalDays;
 import datapunk.lake.timeline.move.Move;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 
 /** Answers local days with their stays, moves and gaps. */
 final class DiaryAnswer {
@@ -26,15 +28,18 @@ final class DiaryAnswer {
         List<LocalDay> days = LocalDays.of(LifeScan.stays(snapshot, around), outlines, towns.localities()).stream()
                 .filter(day -> LifeAnswer.isIn(day.date(), question.period()))
                 .toList();
-        Page<LocalDay> page = Page.of(days, day -> day.date().toString(), question);
-        List<LocalDay> shown = page.elements()
-                .subList(0, Math.min(question.limit(), page.elements().size()));
-        List<Row> stays = details(snapshot, "stay", LifeJson.STAY_COLUMNS, shown);
-        List<Row> moves = details(snapshot, "move", LifeJson.MOVE_COLUMNS, shown);
-        return page.answer(snapshot, question, (out, day) -> {
+        Function<LocalDay, String> key = day -> day.date().toString();
+        List<LocalDay> rest = Page.skipToCursor(days, key, question);
+        List<LocalDay> shown = rest.subList(0, Math.min(question.limit(), rest.size()));
+        Period period = shown.isEmpty()
+                ? around
+                : new Period(shown.getFirst().start(), shown.getLast().end());
+        var stays = new DayWindow(LifeScan.rows(snapshot, "stay", LifeJson.STAY_COLUMNS, period));
+        var moves = new DayWindow(LifeScan.rows(snapshot, "move", LifeJson.MOVE_COLUMNS, period));
+        return new Page<>(rest.iterator(), key).answer(snapshot, question, (out, day) -> {
             bounds(out, day);
-            array(out, "stays", LifeJson.during(stays, day), (json, row) -> LifeJson.stay(json, row, towns));
-            array(out, "moves", LifeJson.during(moves, day), (json, row) -> LifeJson.move(json, row, towns));
+            array(out, "stays", stays.advanceTo(day), (json, row) -> LifeJson.stay(json, row, towns));
+            array(out, "moves", moves.advanceTo(day), (json, row) -> LifeJson.move(json, row, towns));
             array(out, "gaps", day.gaps(), DiaryAnswer::gap);
             out.writeNumberField("distance_m", metres(outlines, day));
         });
@@ -71,11 +76,22 @@ final class DiaryAnswer {
         out.writeEndArray();
     }
 
-    private static List<Row> details(LakeSnapshot snapshot, String table, String columns, List<LocalDay> days) {
-        if (days.isEmpty()) {
-            return List.of();
+    /** The stays or moves of one day after another. */
+    private static final class DayWindow {
+        private final RowBatches rows;
+        private final List<Row> window = new ArrayList<>();
+
+        DayWindow(RowBatches rows) {
+            this.rows = rows;
         }
-        var period = new Period(days.getFirst().start(), days.getLast().end());
-        return LifeScan.rows(snapshot, table, columns, period, Integer.MAX_VALUE - 1, Optional.empty());
+
+        /** The rows that overlap a day, which must follow the previous one. */
+        List<Row> advanceTo(LocalDay day) {
+            while (rows.hasNext() && LifeJson.millis(rows.peek(), LifeScan.START) < day.end()) {
+                window.add(rows.next());
+            }
+            window.removeIf(row -> LifeJson.millis(row, LifeScan.END) <= day.start());
+            return window;
+        }
     }
 }

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Fix;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
+import datapunk.lake.store.query.scan.RowBatches;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.life.LocalDays;
 import datapunk.lake.timeline.life.Localities;
@@ -61,12 +62,12 @@ public final class LifeAnswer {
         };
     }
 
-    private static List<Row> stays(LakeSnapshot snapshot, Question.Life question) {
+    private static RowBatches stays(LakeSnapshot snapshot, Question.Life question) {
         return LifeScan.rows(
                 snapshot, "stay", LifeJson.STAY_COLUMNS, question.period(), question.limit(), question.after());
     }
 
-    private static List<Row> moves(LakeSnapshot snapshot, Question.Life question) {
+    private static RowBatches moves(LakeSnapshot snapshot, Question.Life question) {
         return LifeScan.rows(
                 snapshot, "move", LifeJson.MOVE_COLUMNS, question.period(), question.limit(), question.after());
     }

@@ -5,7 +5,6 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.store.ways.PlaceId;
-import datapunk.lake.timeline.life.LocalDay;
 import datapunk.lake.timeline.life.Position;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
@@ -133,16 +132,6 @@ final class LifeJson {
         out.writeEndObject();
     }
 
-    /** The rows that overlap a day. @param rows in order of time, none of which overlap each other */
-    static List<Row> during(List<Row> rows, LocalDay day) {
-        int first = firstAfter(rows, row -> millis(row, LifeScan.END), day.start());
-        int end = first;
-        while (end < rows.size() && millis(rows.get(end), LifeScan.START) < day.end()) {
-            end++;
-        }
-        return rows.subList(first, end);
-    }
-
     /** The first of these elements, which are in order, that ends after a moment; their number if none does. */
     static <T> int firstAfter(List<T> ordered, ToLongFunction<T> end, long moment) {
         int low = 0;
@@ -158,7 +147,7 @@ final class LifeJson {
         return low;
     }
 
-    private static long millis(Row row, int column) {
+    static long millis(Row row, int column) {
         return row.getOffsetDateTime(column).toInstant().toEpochMilli();
     }
 

@@ -23,7 +23,7 @@ public final class OverviewAnswer {
         Optional<String> overview = question.zone().isPresent()
                 ? overview(snapshot, ZoneId.of(question.zone().get()))
                 : stored(snapshot);
-        return JsonAnswer.of(snapshot, 1 << 16, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeFieldName("life");
             out.writeRawValue(overview.orElse("null"));
         });

@@ -7,7 +7,9 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -16,7 +18,7 @@ import java.util.function.Function;
  * @param elements those of this page, and more if there are any
  * @param key names an element, so that the next page can begin after it
  */
-record Page<T>(List<T> elements, Function<T, String> key) {
+record Page<T>(Iterator<T> elements, Function<T, String> key) {
 
     /** Writes the fields of an element. */
     interface Fields<T> {
@@ -26,13 +28,18 @@ record Page<T>(List<T> elements, Function<T, String> key) {
 
     /** The page of a whole list that was asked for. */
     static <T> Page<T> of(List<T> all, Function<T, String> key, Question.Life question) {
+        return new Page<>(skipToCursor(all, key, question).iterator(), key);
+    }
+
+    /** The part of a list that follows the question's cursor. */
+    static <T> List<T> skipToCursor(List<T> all, Function<T, String> key, Question.Life question) {
         if (question.after().isEmpty()) {
-            return new Page<>(all, key);
+            return all;
         }
         String after = question.after().get();
         for (int i = 0; i < all.size(); i++) {
             if (key.apply(all.get(i)).equals(after)) {
-                return new Page<>(all.subList(i + 1, all.size()), key);
+                return all.subList(i + 1, all.size());
             }
         }
         throw Fault.user("cursor-unknown", "Invalid cursor. Set `after` to the `next` value of the previous response.")
@@ -41,19 +48,16 @@ record Page<T>(List<T> elements, Function<T, String> key) {
 
     /** The page as an answer, with the generation up to which everything is considered. */
     Answer answer(LakeSnapshot snapshot, Question.Life question, Fields<T> fields) {
-        boolean more = elements.size() > question.limit();
-        List<T> page = more ? elements.subList(0, question.limit()) : elements;
         long generation = snapshot.rows("derived").iterator().next().getLong(0);
-        return JsonAnswer.of(snapshot, 1 << 14, out -> {
-            out.writeArrayFieldStart(question.part().code());
-            for (T element : page) {
-                out.writeStartObject();
-                fields.write(out, element);
-                out.writeEndObject();
-            }
-            out.writeEndArray();
-            if (more) {
-                out.writeStringField("next", key.apply(page.getLast()));
+        return JsonAnswer.of(snapshot, out -> {
+            out.writeFieldName(question.part().code());
+            Optional<T> last = JsonAnswer.writePage(out, snapshot, elements, question.limit(), (json, element) -> {
+                json.writeStartObject();
+                fields.write(json, element);
+                json.writeEndObject();
+            });
+            if (last.isPresent()) {
+                out.writeStringField("next", key.apply(last.get()));
             }
             out.writeNumberField("generation", generation);
         });

@@ -26,7 +26,7 @@ public final class PlaceAnswer {
         var towns = new Towns(snapshot);
         int lon = place.getInteger(PlacesAnswer.LON);
         int lat = place.getInteger(PlacesAnswer.LAT);
-        return JsonAnswer.of(snapshot, 1 << 14, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeObjectFieldStart("place");
             PlacesAnswer.write(out, place, towns);
             out.writeEndObject();

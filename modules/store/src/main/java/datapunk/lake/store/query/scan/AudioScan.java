@@ -3,7 +3,7 @@ package datapunk.lake.store.query.scan;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.kind.Medium;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -19,7 +19,7 @@ public final class AudioScan {
         String[] media = Medium.audioAttributes().toArray(String[]::new);
         for (Row stream : snapshot.rows("play_streams")) {
             ItemScan.Cursor after = ItemScan.Cursor.of(period.from(), FIRST_ID);
-            RowSet<Row> page;
+            List<Row> page;
             do {
                 page = snapshot.rows(
                         "plays",

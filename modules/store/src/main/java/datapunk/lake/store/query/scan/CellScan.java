@@ -9,9 +9,9 @@ import datapunk.lake.store.query.area.AreaFilter;
 import datapunk.lake.store.query.area.CellRanges;
 import datapunk.lake.store.query.area.Relation;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads the index: how many fixes may lie in an area and period, by level-16 cell and day. */
@@ -55,7 +55,7 @@ public final class CellScan {
         }
         int firstMonth = Months.ofDay(firstDay);
         int lastMonth = Months.ofDay(endDay - 1);
-        RowSet<Row> rows;
+        List<Row> rows;
         if (areaFilter == AreaFilter.EVERYWHERE) {
             rows = snapshot.rows("cells_by_month", firstMonth, lastMonth, localities);
         } else {

@@ -11,7 +11,6 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.ways.PlaceId;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
@@ -75,7 +74,7 @@ public final class GalleryScan {
     }
 
     /** A page of dated photos, or of undated ones if the filter allows no others. */
-    public RowSet<Row> page(boolean newestFirst, int skip, int limit) {
+    public List<Row> page(boolean newestFirst, int skip, int limit) {
         String sql = isUndated()
                 ? statement("gallery_undated")
                 : Sql.of(GalleryScan.class, "gallery_page")
@@ -88,32 +87,32 @@ public final class GalleryScan {
     }
 
     /** Each day with its number of photos, newest first; the last may be {@link Change#TIMELESS}. */
-    public RowSet<Row> days() {
+    public List<Row> days() {
         return rows(statement("gallery_days"));
     }
 
     /** Each day in the viewer's zone with its number of photos, videos and sound files. */
-    public RowSet<Row> viewerDays() {
+    public List<Row> viewerDays() {
         return rows(statement("gallery_viewer_days"));
     }
 
     /** Evenly spread photos, each followed by the number of all. */
-    public RowSet<Row> sample(int limit) {
+    public List<Row> sample(int limit) {
         return rows(statement("gallery_sample"), limit);
     }
 
     /** A photo of each map cell of a level, followed by their number and their west, south, east and north. */
-    public RowSet<Row> clusters(int level, int limit) {
+    public List<Row> clusters(int level, int limit) {
         return rows(statement("gallery_clusters"), 2 * (ZOrder.LEVEL - level), limit);
     }
 
     /** A photo of each album, followed by its folder, title, size, and first and last day. */
-    public RowSet<Row> albums() {
+    public List<Row> albums() {
         return rows(statement("gallery_albums"));
     }
 
     /** The photo that has this item, followed by the folders of its albums; or no row. */
-    public RowSet<Row> single(ItemId id) {
+    public List<Row> single(ItemId id) {
         boolean isExact = id.time() > Long.MAX_VALUE - MARGIN || id.time() < Long.MIN_VALUE + MARGIN;
         long margin = isExact ? 0 : MARGIN;
         return rows(statement("gallery_single"), id.time(), id.item(), id.time() - margin, id.time() + margin);
@@ -123,7 +122,7 @@ public final class GalleryScan {
         return Sql.of(GalleryScan.class, name).formatted(COLUMNS);
     }
 
-    private RowSet<Row> rows(String sql, Object... more) {
+    private List<Row> rows(String sql, Object... more) {
         List<@Nullable Object> all = new ArrayList<>(parameters);
         Collections.addAll(all, more);
         return snapshot.beginText(Sql.of(GalleryScan.class, "gallery") + "\n" + sql, all.toArray())

@@ -3,10 +3,10 @@ package datapunk.lake.store.query.scan;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds items of a period, and in an area if there is one, in the order of their start; those without time come last. */
@@ -65,9 +64,9 @@ public final class ItemScan {
             Optional<Cursor> after,
             int limit,
             boolean brief) {
-        /** A page of the items of these kinds in a period, with the beginnings of their texts. */
-        public static Wanted brief(Period period, List<String> kinds, Optional<Cursor> after, int limit) {
-            return new Wanted(period, null, kinds, false, after, limit, true);
+        /** The items of these kinds in a period, with the beginnings of their texts. */
+        public static Wanted brief(Period period, List<String> kinds) {
+            return new Wanted(period, null, kinds, false, Optional.empty(), Integer.MAX_VALUE, true);
         }
 
         /** All items of a period. */
@@ -106,8 +105,15 @@ public final class ItemScan {
         }
     }
 
-    /** Starts to read items; {@code get} waits for them. */
-    public static Supplier<RowSet<Row>> begin(LakeSnapshot snapshot, Wanted wanted) {
+    /** Reads items. */
+    public static RowBatches read(LakeSnapshot snapshot, Wanted wanted) {
+        return new RowBatches(
+                snapshot.memory(),
+                wanted.limit(),
+                (last, limit) -> begin(snapshot, wanted, last.map(Cursor::of).or(wanted::after), limit));
+    }
+
+    private static ReadConnection.Rows begin(LakeSnapshot snapshot, Wanted wanted, Optional<Cursor> after, int limit) {
         boolean newest = wanted.newestFirst();
         String order = newest ? "desc" : "asc";
         String timeless = newest ? "-infinity" : "infinity";
@@ -121,10 +127,9 @@ public final class ItemScan {
                         wanted.brief() ? "left((k.item).body, 600)" : "(k.item).body",
                         timeless);
         // Null after an item without time: the driver sends the largest time as a finite one.
-        OffsetDateTime start = wanted.after().isPresent()
-                ? wanted.after().get().start()
-                : newest ? OffsetDateTime.MAX : OffsetDateTime.MIN;
-        UUID id = wanted.after().map(Cursor::id).orElse(newest ? LAST_ID : FIRST_ID);
+        OffsetDateTime start =
+                after.isPresent() ? after.get().start() : newest ? OffsetDateTime.MAX : OffsetDateTime.MIN;
+        UUID id = after.map(Cursor::id).orElse(newest ? LAST_ID : FIRST_ID);
         Period period = wanted.period();
         @Nullable
         Object[] values = {
@@ -134,13 +139,13 @@ public final class ItemScan {
             wanted.kinds().toArray(new String[0]),
             start,
             id,
-            wanted.limit()
+            limit
         };
         if (wanted.ewkb() != null) {
             values = Arrays.copyOf(values, values.length + 1);
             values[values.length - 1] = Buffer.buffer(wanted.ewkb());
         }
-        return wanted.ewkb() == null ? snapshot.beginPlannedOnce(sql, values) : snapshot.beginText(sql, values);
+        return snapshot.beginBatch(wanted.ewkb() == null, sql, values);
     }
 
     /** A time of a row, UTC milliseconds. @param column {@link #START}, or {@link #END} where it is not null */
@@ -151,21 +156,5 @@ public final class ItemScan {
     /** A time as the database takes it. @param millis UTC milliseconds, cut to the years that it knows */
     public static OffsetDateTime time(long millis) {
         return Instant.ofEpochMilli(Math.clamp(millis, EARLIEST, LATEST)).atOffset(ZoneOffset.UTC);
-    }
-
-    /** Refuses a period whose items from devices, which may send any number, do not fit into one answer. */
-    public static void requireRoom(LakeSnapshot snapshot, Period period) {
-        if (snapshot.beginPlannedOnce(
-                        Sql.of(ItemScan.class, "items_too_many"), period.from() / 1000.0, period.to() / 1000.0)
-                .get()
-                .iterator()
-                .next()
-                .getBoolean(0)) {
-            throw Fault.user(
-                            "day-too-dense",
-                            "This day has too much live data for one response. Page through /api/shapes and /api/points"
-                                    + " instead.")
-                    .exception();
-        }
     }
 }

@@ -1,16 +1,14 @@
 package datapunk.lake.store.query.scan;
 
-import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.index.PendingFixes;
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
-import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * Used by one virtual thread; blocks while it waits for the database.
  */
 public final class LakeSnapshot {
-    private static final long ANSWER_SECONDS = 25;
-    private static final long CONNECTION_SECONDS = 10;
     private static final long UNKNOWN = -1;
     private static final String BEGIN = "begin isolation level repeatable read read only;";
     /** The planner sees the actual values: the number of cells or days decides which index is the best. */
@@ -53,32 +47,32 @@ public final class LakeSnapshot {
             "vital_totals",
             "ways");
 
-    private final SqlConnection connection;
+    private final ReadConnection connection;
+    private final Reservation memory;
     private final Owner owner;
     private final Map<Long, String> feeds = new TreeMap<>();
-    private final Supplier<RowSet<Row>> head;
+    private final Supplier<List<Row>> head;
     private String planning = PLAN_ONCE;
     private long generation = UNKNOWN;
 
-    private LakeSnapshot(SqlConnection connection, Owner owner) {
+    private LakeSnapshot(ReadConnection connection, Reservation memory, Owner owner) {
         this.connection = connection;
+        this.memory = memory;
         this.owner = owner;
-        Future<?> begun = connection.query(BEGIN + planning).execute();
-        Supplier<RowSet<Row>> rows = beginPlannedOnce(Sql.of(LakeSnapshot.class, "snapshot"));
-        this.head = () -> {
-            await(begun);
-            return rows.get();
-        };
+        connection.begin(BEGIN + planning);
+        this.head = beginPlannedOnce(Sql.of(LakeSnapshot.class, "snapshot"));
     }
 
     /** Runs the work on a new snapshot and closes it afterwards. */
-    public static <T> T of(Pool pool, Owner owner, Function<LakeSnapshot, T> work) {
-        SqlConnection connection = connection(pool);
-        try {
-            return work.apply(new LakeSnapshot(connection, owner));
-        } finally {
-            connection.query("commit").execute().eventually(connection::close);
+    public static <T> T of(Pool pool, Reservation memory, Owner owner, Function<LakeSnapshot, T> work) {
+        try (var connection = ReadConnection.borrow(pool, memory)) {
+            return work.apply(new LakeSnapshot(connection, memory, owner));
         }
+    }
+
+    /** The query's memory. Rows and JSON count by themselves; add whatever else grows with the data. */
+    public Reservation memory() {
+        return memory;
     }
 
     /** Waits for the head of the snapshot. The first question is sent before it is needed, which saves a round trip. */
@@ -122,53 +116,59 @@ public final class LakeSnapshot {
     }
 
     /** Runs the statement of this name, whose first parameter is the shard. */
-    public RowSet<Row> rows(String name, @Nullable Object... more) {
+    public List<Row> rows(String name, @Nullable Object... more) {
         return begin(name, more).get();
     }
 
     /** Runs a statement in the package of another class, whose first parameter is the shard. */
-    public RowSet<Row> rows(Class<?> beside, String name, @Nullable Object... more) {
+    public List<Row> rows(Class<?> beside, String name, @Nullable Object... more) {
         return beginText(Sql.of(beside, name), more).get();
     }
 
     /** Starts the statement of this name; {@code get} waits for its rows. */
-    public Supplier<RowSet<Row>> begin(String name, @Nullable Object... more) {
-        return start(PLANNED_ONCE.contains(name) ? PLAN_ONCE : PLAN_EACH_TIME, Sql.of(LakeSnapshot.class, name), more);
+    public Supplier<List<Row>> begin(String name, @Nullable Object... more) {
+        return start(
+                PLANNED_ONCE.contains(name) ? PLAN_ONCE : PLAN_EACH_TIME,
+                Sql.of(LakeSnapshot.class, name),
+                Long.MAX_VALUE,
+                more);
     }
 
     /**
      * Starts this statement, whose first parameter is the shard; {@code get} waits for its rows. Its plan does not depend on
      * the values, so a connection plans it only once.
      */
-    Supplier<RowSet<Row>> beginPlannedOnce(String sql, @Nullable Object... more) {
-        return start(PLAN_ONCE, sql, more);
+    Supplier<List<Row>> beginPlannedOnce(String sql, @Nullable Object... more) {
+        return start(PLAN_ONCE, sql, Long.MAX_VALUE, more);
     }
 
     /** Starts this statement, whose first parameter is the shard; {@code get} waits for its rows. */
-    public Supplier<RowSet<Row>> beginText(String sql, @Nullable Object... more) {
-        return start(PLAN_EACH_TIME, sql, more);
+    public Supplier<List<Row>> beginText(String sql, @Nullable Object... more) {
+        return start(PLAN_EACH_TIME, sql, Long.MAX_VALUE, more);
     }
 
-    private Supplier<RowSet<Row>> start(String plan, String sql, @Nullable Object... more) {
+    /** Starts a statement of {@link RowBatches}, and keeps as many of its rows as make one batch. */
+    ReadConnection.Rows beginBatch(boolean isPlannedOnce, String sql, @Nullable Object... more) {
+        return start(isPlannedOnce ? PLAN_ONCE : PLAN_EACH_TIME, sql, memory.batchBytes(), more);
+    }
+
+    private ReadConnection.Rows start(String plan, String sql, long enoughBytes, @Nullable Object... more) {
         if (!plan.equals(planning)) {
-            connection.query(plan).execute();
+            connection.send(plan);
             planning = plan;
         }
         @Nullable Object[] values = new @Nullable Object[more.length + 1];
         values[0] = owner.shard();
         System.arraycopy(more, 0, values, 1, more.length);
-        return run(sql, values);
+        return connection.start(sql, Tuple.wrap(Arrays.asList(values)), enoughBytes);
     }
 
     /** The names of localities, which all owners share. */
-    public RowSet<Row> localities(Set<Long> ids) {
-        return run(Sql.of(LakeSnapshot.class, "localities"), (Object) ids.toArray(Long[]::new))
+    public List<Row> localities(Set<Long> ids) {
+        Tuple values = Tuple.of((Object) ids.toArray(Long[]::new));
+        return connection
+                .start(Sql.of(LakeSnapshot.class, "localities"), values, Long.MAX_VALUE)
                 .get();
-    }
-
-    private Supplier<RowSet<Row>> run(String sql, @Nullable Object... values) {
-        Future<RowSet<Row>> rows = connection.preparedQuery(sql).execute(Tuple.wrap(Arrays.asList(values)));
-        return () -> await(rows);
     }
 
     /** Visits all pending fixes. */
@@ -192,29 +192,5 @@ public final class LakeSnapshot {
     /** Numbers as a parameter. */
     public static Long[] longs(List<Long> values) {
         return values.toArray(Long[]::new);
-    }
-
-    /** Takes a connection from the pool; one that arrives after the timeout is returned. */
-    private static SqlConnection connection(Pool pool) {
-        Future<SqlConnection> coming = pool.getConnection();
-        try {
-            return coming.await(CONNECTION_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            coming.onSuccess(SqlConnection::close);
-            throw new Fault(Fault.Category.CAPACITY, "database-busy", "Too many concurrent queries. Try again.")
-                    .exception();
-        }
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.await(ANSWER_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new Fault(
-                            Fault.Category.CAPACITY,
-                            "too-much",
-                            "The query timed out. Request a smaller area or a shorter period.")
-                    .exception();
-        }
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds the stays or moves of a period, in order. */
 public final class LifeScan {
@@ -28,6 +29,9 @@ public final class LifeScan {
 
     private static final int ALL = Integer.MAX_VALUE - 1;
 
+    /** The memory of a stay or move without its details. */
+    private static final int BYTES_PER_OUTLINE = 120;
+
     private LifeScan() {}
 
     /**
@@ -37,30 +41,36 @@ public final class LifeScan {
      * @param columns of the table that are wanted
      * @param after start of the last row of the page before, see {@link #cursor}
      */
-    public static List<Row> rows(
+    public static RowBatches rows(
             LakeSnapshot snapshot, String table, String columns, Period period, int limit, Optional<String> after) {
         String sql = Sql.of(LifeScan.class, "life").formatted(table, columns);
-        OffsetDateTime last = after.map(LifeScan::time).orElse(OffsetDateTime.MIN);
-        List<Row> rows = new ArrayList<>();
-        snapshot.beginPlannedOnce(sql, time(period.from()), time(period.to()), last, limit + 1)
-                .get()
-                .forEach(rows::add);
-        return rows;
+        OffsetDateTime first = after.map(LifeScan::time).orElse(OffsetDateTime.MIN);
+        return new RowBatches(snapshot.memory(), limit + 1, (last, size) -> {
+            OffsetDateTime start = last.map(row -> row.getOffsetDateTime(START)).orElse(first);
+            return snapshot.beginBatch(true, sql, time(period.from()), time(period.to()), start, size);
+        });
+    }
+
+    /** All rows of a period. */
+    public static RowBatches rows(LakeSnapshot snapshot, String table, String columns, Period period) {
+        return rows(snapshot, table, columns, period, ALL, Optional.empty());
     }
 
     /** All stays of a period, with their times and places only. */
     public static List<Stay> stays(LakeSnapshot snapshot, Period period) {
-        return rows(snapshot, "stay", "s.lon, s.lat", period, ALL, Optional.empty()).stream()
-                .map(row ->
-                        new Stay(millis(row, START), millis(row, END), row.getInteger(OWN), row.getInteger(OWN + 1), 0))
-                .toList();
+        return collect(
+                snapshot,
+                rows(snapshot, "stay", "s.lon, s.lat", period),
+                row -> new Stay(millis(row, START), millis(row, END), row.getInteger(OWN), row.getInteger(OWN + 1), 0));
     }
 
     /** All moves of a period, without their number of fixes and with only the ends of their paths. */
     public static List<Move> moves(LakeSnapshot snapshot, Period period) {
         String columns = "s.mode, s.metres, s.path[1:2] || s.path[cardinality(s.path) - 1:]";
-        return rows(snapshot, "move", columns, period, ALL, Optional.empty()).stream()
-                .map(row -> new Move(
+        return collect(
+                snapshot,
+                rows(snapshot, "move", columns, period),
+                row -> new Move(
                         millis(row, START),
                         millis(row, END),
                         TravelMode.ofCode(row.getString(OWN)),
@@ -69,8 +79,16 @@ public final class LifeScan {
                         false,
                         Path.of(Arrays.stream(row.getArrayOfIntegers(OWN + 2))
                                 .mapToInt(Integer::intValue)
-                                .toArray())))
-                .toList();
+                                .toArray())));
+    }
+
+    private static <T> List<T> collect(LakeSnapshot snapshot, RowBatches rows, Function<Row, T> outline) {
+        List<T> outlines = new ArrayList<>();
+        rows.forEachRemaining(row -> {
+            snapshot.memory().add(BYTES_PER_OUTLINE);
+            outlines.add(outline.apply(row));
+        });
+        return outlines;
     }
 
     private static long millis(Row row, int column) {

@@ -27,6 +27,9 @@ public final class SeriesScan {
     private static final int IS_COARSE = 9;
     private static final int READ_AT_ONCE = 100_000;
 
+    /** The memory of one step of a rollup. */
+    private static final int BYTES_PER_STEP = 32;
+
     private SeriesScan() {}
 
     /** A day of one source. @param feed name of the source */
@@ -88,6 +91,7 @@ public final class SeriesScan {
         List<SourceDay<Rollup>> rollups = new ArrayList<>();
         visit(snapshot, parts(snapshot, days, Period.ALWAYS), piece -> {
             Rollup rollup = Rollup.of(DaySlice.whole(piece.content()), kind, minutes);
+            snapshot.memory().add((long) BYTES_PER_STEP * rollup.size());
             if (!rollups.isEmpty()
                     && rollups.getLast().day() == piece.day()
                     && rollups.getLast().feed().equals(piece.feed())) {

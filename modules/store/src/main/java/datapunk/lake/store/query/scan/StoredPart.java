@@ -6,7 +6,6 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DaySlice;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -56,7 +55,7 @@ public record StoredPart(DayKey key, int part, int offset, int size, int weight)
     }
 
     /** Starts a statement that returns one row for each of these, in their order. */
-    static Supplier<RowSet<Row>> startReading(LakeSnapshot snapshot, String statement, List<StoredPart> parts) {
+    static Supplier<List<Row>> startReading(LakeSnapshot snapshot, String statement, List<StoredPart> parts) {
         List<DayKey> keys = parts.stream().map(StoredPart::key).toList();
         Integer[] numbers = parts.stream().map(StoredPart::part).toArray(Integer[]::new);
         return snapshot.begin(statement, BlockScan.streams(keys), BlockScan.days(keys), numbers);

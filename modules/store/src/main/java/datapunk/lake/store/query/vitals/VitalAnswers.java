@@ -64,7 +64,7 @@ public final class VitalAnswers {
         reported(snapshot, Period.ALWAYS)
                 .forEach((kind, values) ->
                         days.merge(kind, new Extent(values.firstKey(), values.lastKey()), Extent::with));
-        return JsonAnswer.of(snapshot, 1 << 11, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("kinds");
             for (var kind : days.entrySet()) {
                 out.writeStartObject();
@@ -91,7 +91,7 @@ public final class VitalAnswers {
                     question.zone());
             instants.forEach(instant -> days.add(calendar.dayOf(instant)));
         }
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("days");
             for (int day : days.descendingSet()) {
                 out.writeString(date(day));
@@ -103,7 +103,7 @@ public final class VitalAnswers {
     /** The series that have data in the period. Days, months and years without data are left out. */
     public static Answer values(LakeSnapshot snapshot, VitalQuestions.Values question) {
         Map<ObservationKind, NavigableMap<Integer, DayValue>> series = read(snapshot, question);
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("series");
             for (var one : series.entrySet()) {
                 if (!one.getValue().isEmpty()) {
@@ -151,7 +151,7 @@ public final class VitalAnswers {
                 .within(question.dates());
         DailyValues values = dailyValues(snapshot, dates, question.zone(), question.followsUser());
         List<Nights.Night> nights = values.nights(dates.firstDay(), dates.endDay());
-        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+        return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("nights");
             for (Nights.Night night : nights) {
                 out.writeStartObject();

@@ -13,7 +13,6 @@ import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.life.TownName;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +29,9 @@ public final class WaysAnswer {
     private static final int LAST_WITH_PLANES = 10;
     /** A tile of a long life needs some 50 MB for half a second, so only two are drawn at once. */
     private static final Semaphore TURNS = new Semaphore(2);
+
+    /** A rough share of that memory. It counts only up to a limit, because further journeys share their streets. */
+    private static final int BYTES_PER_JOURNEY = 4_000;
 
     private WaysAnswer() {}
 
@@ -57,13 +59,16 @@ public final class WaysAnswer {
         var journeys = new Journeys();
         Sheet streets = Sheet.of(Traffic.STREET, z, x, y);
         Sheet rails = Sheet.of(Traffic.RAIL, z, x, y);
-        Supplier<RowSet<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
-        Supplier<RowSet<Row>> onRails = begin(snapshot, Traffic.RAIL, rails.detail(), cells(rails));
+        Supplier<List<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
+        Supplier<List<Row>> onRails = begin(snapshot, Traffic.RAIL, rails.detail(), cells(rails));
         add(journeys, Traffic.STREET, streets, onStreets.get());
         add(journeys, Traffic.RAIL, rails, onRails.get());
         if (journeys.isEmpty() && z > LAST_WITH_PLANES) {
             return new byte[0];
         }
+        long count = journeys.count(Traffic.STREET) + journeys.count(Traffic.RAIL);
+        snapshot.memory()
+                .add(Math.min(count * BYTES_PER_JOURNEY, snapshot.memory().remaining() / 3));
         journeys.sort();
         var hues = new Hues(towns(snapshot));
         var tile = new WaysTile(z, x, y, hues);
@@ -85,14 +90,14 @@ public final class WaysAnswer {
                 sheet.top() + sheet.width() << shift);
     }
 
-    private static void add(Journeys journeys, Traffic traffic, Sheet sheet, RowSet<Row> rows) {
+    private static void add(Journeys journeys, Traffic traffic, Sheet sheet, List<Row> rows) {
         var trail = new Trail(sheet);
         for (Row row : rows) {
             journeys.add(traffic, LakeSnapshot.bytes(row, 0), trail::touches);
         }
     }
 
-    private static Supplier<RowSet<Row>> begin(
+    private static Supplier<List<Row>> begin(
             LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
         return snapshot.begin("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells));
     }
