@@ -2,6 +2,7 @@ package datapunk.lake.cache;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.CacheStatus;
 import datapunk.lake.bus.cache.NodeStatus;
@@ -76,7 +77,8 @@ final class CacheVerticle extends VerticleBase {
                 config.redis().map(url -> new Coherence.RedisAddress(vertx, url)));
         var warmerAdapter = new WarmerAdapter(vertx, memory, coherence, config.warming());
         var loaders = new AnswerLoaders(
-                question -> bus.ask(StoreApi.ANSWER, question), question -> bus.ask(StoreApi.PREFETCH, question));
+                question -> bus.ask(StoreApi.ANSWER, question, RequestScope.current()),
+                question -> bus.ask(StoreApi.PREFETCH, question));
         Optional<RequestRecorder> recorder = openRequestLog(warmerAdapter);
         ReadListener listener = recorder.<ReadListener>map(r -> r).orElse(warmerAdapter);
         var readPath = new ReadPath(vertx, coherence, memory, loaders, listener);

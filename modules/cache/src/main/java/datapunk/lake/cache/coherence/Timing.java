@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * @param clock milliseconds, see {@link SuspendAwareClock}
  * @param redis timeout for Redis
  * @param lease time that other processes wait for the holder of a lease, until enough loads have been measured
- * @param load timeout for the store, for answers that are worth keeping in Redis
+ * @param load timeout for the store, for tiles
  */
 public record Timing(LongSupplier clock, long redis, long lease, long load) {
     private static final long REDIS = 300;

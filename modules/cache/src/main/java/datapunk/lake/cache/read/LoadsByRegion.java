@@ -18,7 +18,7 @@ final class LoadsByRegion {
     /** Other questions can take seconds each. */
     private static final int QUERIES_RUNNING = 4;
 
-    private static final int QUERIES_WAITING = 12;
+    private static final int QUERIES_WAITING = 128;
 
     private final Map<QuestionRegion, LoadTimes> times = new EnumMap<>(QuestionRegion.class);
     private final Map<Owner, Bulkhead> queries = new HashMap<>();

@@ -1,5 +1,6 @@
 package datapunk.lake.cache.read;
 
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.store.Answer;
@@ -55,15 +56,20 @@ public final class ReadPath {
     /** Answers a question. */
     public Future<ServedAnswer> answer(AskSince asked) {
         ConsistencyLevel level = memory.config(asked.question()).level();
-        return answerOnce(asked, level)
-                .compose(served -> level == ConsistencyLevel.BOUNDED && isOutdated(asked.question(), served)
-                        ? answerOnce(asked, level)
-                        : Future.succeededFuture(served));
+        RequestScope request = RequestScope.current();
+        RequestScope first = request.openChild();
+        return answerOnce(asked, level, first).compose(served -> {
+            if (level != ConsistencyLevel.BOUNDED || !isOutdated(asked.question(), served)) {
+                return Future.succeededFuture(served);
+            }
+            first.close();
+            return answerOnce(asked, level, request);
+        });
     }
 
-    private Future<ServedAnswer> answerOnce(AskSince asked, ConsistencyLevel level) {
+    private Future<ServedAnswer> answerOnce(AskSince asked, ConsistencyLevel level, RequestScope request) {
         return gate.pass(asked.question().owner(), level, asked.minGeneration())
-                .compose(stale -> read(asked.question(), stale));
+                .compose(stale -> read(asked.question(), stale, request));
     }
 
     /** Whether loading took so long that the answer may be outdated, for instance because the process was suspended. */
@@ -73,7 +79,7 @@ public final class ReadPath {
     }
 
     /** Answers in memory are valid, because every known change has removed the answers it affects. */
-    private Future<ServedAnswer> read(Question question, Optional<Instant> stale) {
+    private Future<ServedAnswer> read(Question question, Optional<Instant> stale, RequestScope request) {
         Optional<Answer> cached = memory.get(question);
         TraceSpan.current().set("lake.cache.memory", cached.isPresent() ? "hit" : "miss");
         if (cached.isPresent()) {
@@ -87,7 +93,7 @@ public final class ReadPath {
         }
         long startNanos = System.nanoTime();
         return singleFlight
-                .join(question, () -> load(question))
+                .join(question, request, scope -> load(question, scope))
                 .map(answer -> new ServedAnswer(
                         answer,
                         coherence.history().isValid(question, answer.generation())
@@ -97,10 +103,10 @@ public final class ReadPath {
                         (System.nanoTime() - startNanos) / 1e6));
     }
 
-    private Future<Answer> load(Question question) {
+    private Future<Answer> load(Question question, RequestScope scope) {
         return redisLoader.isPresent() && tiers.belongsInRedis(question)
-                ? redisLoader.get().fetch(question)
-                : storeLoader.load(question, Optional.empty());
+                ? redisLoader.get().fetch(question, scope)
+                : storeLoader.load(question, scope, Optional.empty());
     }
 
     private long validGeneration(Question question, Answer answer) {

@@ -1,5 +1,6 @@
 package datapunk.lake.cache.read;
 
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.trace.TraceSpan;
@@ -47,12 +48,15 @@ final class RedisLoader {
     record Lookup(Optional<CachedAnswer> cached, LookupResult.LeaseState leaseState, Lease lease) {}
 
     /** The answer for a user. */
-    Future<Answer> fetch(Question question) {
+    Future<Answer> fetch(Question question, RequestScope scope) {
         return attempt(
-                question, System.nanoTime(), loadsByRegion.times(question).leaseMillis());
+                question,
+                scope,
+                System.nanoTime(),
+                loadsByRegion.times(question).leaseMillis());
     }
 
-    private Future<Answer> attempt(Question question, long startNanos, long leaseMillis) {
+    private Future<Answer> attempt(Question question, RequestScope scope, long startNanos, long leaseMillis) {
         TraceSpan span = TraceSpan.current();
         return lookUp(question, leaseMillis)
                 .compose(lookup -> span.enter(() -> {
@@ -66,10 +70,11 @@ final class RedisLoader {
                     if (isWaiting) {
                         long pause = ThreadLocalRandom.current().nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
                         return vertx.timer(pause, TimeUnit.MILLISECONDS)
-                                .compose(rested -> attempt(question, startNanos, leaseMillis));
+                                .compose(rested -> attempt(question, scope, startNanos, leaseMillis));
                     }
                     return storeLoader.load(
                             question,
+                            scope,
                             lookup.leaseState() == LookupResult.LeaseState.ACQUIRED
                                     ? Optional.of(lookup.lease())
                                     : Optional.empty());

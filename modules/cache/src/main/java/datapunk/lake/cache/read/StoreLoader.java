@@ -1,8 +1,10 @@
 package datapunk.lake.cache.read;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.QuestionRegion;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.cache.read.CacheTiers.Lease;
 import datapunk.lake.cache.redis.CachedAnswer;
@@ -14,11 +16,8 @@ import java.util.function.Function;
 
 /** Loads an answer from the store for a user, and caches it if it is still valid. For one event loop. */
 final class StoreLoader {
-    /**
-     * Timeout for answers that are not worth keeping in Redis. They may take as long as they need, within the deadline
-     * of the call.
-     */
-    private static final long LONG_TIMEOUT_MILLIS = 32_000;
+    /** The timeout for all but tiles. It includes the wait for memory, and ends just before the deadline of the call. */
+    private static final long LONG_TIMEOUT_MILLIS = 29_000;
 
     private final CacheTiers tiers;
     private final LoadsByRegion loadsByRegion;
@@ -26,7 +25,7 @@ final class StoreLoader {
     private final ReadListener listener;
     private final long timeoutMillis;
 
-    /** @param timeoutMillis for answers that are worth keeping in Redis */
+    /** @param timeoutMillis for tiles */
     StoreLoader(
             CacheTiers tiers,
             LoadsByRegion loadsByRegion,
@@ -45,18 +44,20 @@ final class StoreLoader {
     }
 
     /** Loads an answer. @param lease released in any case */
-    Future<Answer> load(Question question, Optional<Lease> lease) {
+    Future<Answer> load(Question question, RequestScope scope, Optional<Lease> lease) {
         TraceSpan span = TraceSpan.current();
         return loadsByRegion
                 .bulkhead(question)
-                .submit(() -> span.enter(() -> loadTimed(question)))
+                .submit(() -> span.enter(() -> scope.enter(() -> loadTimed(question))))
                 .onSuccess(cached -> {
                     loadsByRegion.times(question).add(cached.costMillis());
                     listener.fromStore(question, cached.answer(), cached.costMillis());
                     keep(question, cached, lease);
                 })
                 .onFailure(error -> {
-                    tiers.memory().failed(question);
+                    if (!scope.isClosed()) {
+                        tiers.memory().failed(question);
+                    }
                     listener.failed(question);
                     lease.ifPresent(tiers::release);
                 })
@@ -65,7 +66,7 @@ final class StoreLoader {
 
     private Future<CachedAnswer> loadTimed(Question question) {
         long startNanos = System.nanoTime();
-        long wait = question.cheaperFromRedis() ? timeoutMillis : LONG_TIMEOUT_MILLIS;
+        long wait = question.region() == QuestionRegion.TILES ? timeoutMillis : LONG_TIMEOUT_MILLIS;
         return store.apply(question)
                 .timeout(wait, TimeUnit.MILLISECONDS)
                 .recover(error -> Future.failedFuture(error instanceof TimeoutException ? timeoutFault() : error))

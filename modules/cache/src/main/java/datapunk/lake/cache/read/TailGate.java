@@ -1,5 +1,6 @@
 package datapunk.lake.cache.read;
 
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.store.account.AccountApi;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Lets questions see the tail: one whose answer an acknowledged message may change waits until that is folded. A strict
@@ -52,12 +54,14 @@ public final class TailGate {
     /** Answers a question. */
     public Future<ServedAnswer> answer(AskSince asked, ConsistencyLevel level) {
         Owner owner = asked.question().owner();
+        RequestScope scope = RequestScope.current();
+        Supplier<Future<ServedAnswer>> answer = () -> scope.enter(() -> next.apply(asked));
         if (level == ConsistencyLevel.STRICT) {
             return fold.apply(owner)
                     .compose(
-                            _ -> next.apply(asked),
+                            _ -> answer.get(),
                             error -> AccountApi.isMoving(error)
-                                    ? answerStale(asked, Optional.of(Instant.now()))
+                                    ? answerStale(answer, Optional.of(Instant.now()))
                                     : Future.failedFuture(error));
         }
         Deque<TailGrew> commits = unfolded.get(owner);
@@ -68,15 +72,15 @@ public final class TailGate {
                         .findFirst()
                         .map(TailGrew::at);
         if (missing.isEmpty()) {
-            return next.apply(asked);
+            return answer.get();
         }
         return fold.apply(owner)
                 .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .compose(_ -> next.apply(asked), _ -> answerStale(asked, missing));
+                .compose(_ -> answer.get(), _ -> answerStale(answer, missing));
     }
 
-    private Future<ServedAnswer> answerStale(AskSince asked, Optional<Instant> since) {
-        return next.apply(asked)
+    private static Future<ServedAnswer> answerStale(Supplier<Future<ServedAnswer>> answer, Optional<Instant> since) {
+        return answer.get()
                 .map(served -> new ServedAnswer(
                         served.answer(),
                         served.generation(),

@@ -30,7 +30,7 @@ class LoadsByRegionTest {
     @Test
     void tooManyQuestionsOfOneOwnerAreRefusedAtOnceAndDelayNobodyElse() {
         List<Future<Question>> asked = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 216; i++) {
             asked.add(load(new Question.Summary(ANNA)));
         }
         assertEquals(4, running.size());
