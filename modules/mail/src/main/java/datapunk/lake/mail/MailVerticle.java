@@ -1,7 +1,11 @@
 package datapunk.lake.mail;
 
-import datapunk.lake.bus.Body;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.bus.BodyWriter;
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.mail.ChatApi;
 import datapunk.lake.bus.mail.MailApi;
@@ -21,17 +25,25 @@ import datapunk.lake.pg.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.sqlclient.Pool;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers the calls of {@link MailApi} and {@link ChatApi}, and passes changes on to the index. */
 final class MailVerticle extends VerticleBase {
     private static final int CONNECTIONS = 3;
+    /** Chats have their own, so that email does not wait for them. */
+    private static final int CHAT_CONNECTIONS = 2;
+
     private static final int PARSERS = 2;
+    private static final JsonFactory JSON = new JsonFactory();
 
     private final Bus bus;
     private final Database database;
@@ -39,9 +51,6 @@ final class MailVerticle extends VerticleBase {
     private final Tasks requests = new Tasks(Executors.newVirtualThreadPerTaskExecutor());
     private final Tasks parsers = new Tasks(Executors.newFixedThreadPool(
             PARSERS, Thread.ofPlatform().name("mail-parser-", 0).daemon().factory()));
-    /** A page or a long list of conversations takes megabytes, and email keeps a connection. */
-    private final Tasks chatRequests = new Tasks(
-            Executors.newFixedThreadPool(CONNECTIONS - 1, Thread.ofVirtual().factory()));
 
     private Runnable stopIndex = () -> {};
 
@@ -73,19 +82,19 @@ final class MailVerticle extends VerticleBase {
         bus.answer(MailApi.THREADS, request -> indexed(index, request.owner(), () -> threads.list(request)));
         bus.answer(MailApi.LABELS, request -> indexed(index, request.owner(), () -> threads.labels(request.owner())));
         bus.answer(MailApi.THREAD, request -> indexed(index, request.owner(), () -> threads.thread(request)));
-        bus.answer(MailApi.MESSAGE, request -> json(requests, () -> reader.read(request)));
-        bus.answer(MailApi.FILE, request -> requests.run(() -> reader.file(request)));
-        bus.answer(MailApi.PEOPLE, request -> json(requests, () -> secrets.mask(people.list(request))));
+        bus.answer(MailApi.MESSAGE, request -> json(request.email().owner(), () -> reader.read(request)));
+        bus.answer(MailApi.FILE, request -> withinBudget(request.email().owner(), _ -> reader.file(request)));
+        bus.answer(MailApi.PEOPLE, request -> json(request.owner(), () -> secrets.mask(people.list(request))));
         bus.answer(
                 MailApi.CORRESPONDENTS,
                 request -> indexed(index, request.owner(), () -> people.listCorrespondents(request)));
-        bus.answer(MailApi.PERSON, request -> json(requests, () -> secrets.mask(people.read(request))));
+        bus.answer(MailApi.PERSON, request -> json(request.owner(), () -> secrets.mask(people.read(request))));
 
-        var chats = new Chats(pool, people);
-        bus.answer(ChatApi.CONVERSATIONS, request -> json(chatRequests, () -> secrets.mask(chats.list(request))));
-        bus.answer(ChatApi.CONVERSATION, request -> json(chatRequests, () -> secrets.mask(chats.read(request))));
-        bus.answer(ChatApi.MESSAGES, request -> json(chatRequests, () -> secrets.mask(chats.listMessages(request))));
-        bus.answer(ChatApi.LOCATE, request -> json(chatRequests, () -> chats.locate(request)));
+        var chats = new Chats(database.pool(vertx, Purpose.MAIL, CHAT_CONNECTIONS), people);
+        bus.answer(ChatApi.CONVERSATIONS, request -> json(request.owner(), () -> secrets.mask(chats.list(request))));
+        bus.answer(ChatApi.CONVERSATION, request -> json(request.owner(), () -> secrets.mask(chats.read(request))));
+        bus.answer(ChatApi.MESSAGES, request -> json(request.owner(), () -> secrets.mask(chats.listMessages(request))));
+        bus.answer(ChatApi.LOCATE, request -> json(request.owner(), () -> chats.locate(request)));
 
         Runnable unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> {
             if (change.kinds().contains(ObservationKind.MESSAGE)) {
@@ -107,13 +116,27 @@ final class MailVerticle extends VerticleBase {
     }
 
     private Future<MailApi.Json> indexed(MailIndex index, Owner owner, Supplier<JsonObject> query) {
+        RequestScope scope = RequestScope.current();
         return index.catchUp(owner)
-                .compose(isCurrent ->
-                        json(requests, () -> secrets.mask(query.get()).put("indexing", !isCurrent)));
+                .compose(isCurrent -> scope.enter(
+                        () -> json(owner, () -> secrets.mask(query.get()).put("indexing", !isCurrent))));
     }
 
-    private static Future<MailApi.Json> json(Tasks tasks, Supplier<JsonObject> query) {
-        return tasks.run(() -> new MailApi.Json(Body.wrap(query.get().toBuffer().getBytes())));
+    private Future<MailApi.Json> json(Owner owner, Supplier<JsonObject> query) {
+        return withinBudget(owner, memory -> {
+            var body = new BodyWriter(memory);
+            try (JsonGenerator out = JSON.createGenerator(body)) {
+                JacksonCodec.encodeJson(query.get(), out);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return new MailApi.Json(body.toBody());
+        });
+    }
+
+    private <T> Future<T> withinBudget(Owner owner, Function<Reservation, T> query) {
+        RequestScope scope = RequestScope.current();
+        return requests.run(() -> bus.results().run(owner, scope, query));
     }
 
     @Override
@@ -121,7 +144,6 @@ final class MailVerticle extends VerticleBase {
         stopIndex.run();
         requests.executor().shutdown();
         parsers.executor().shutdown();
-        chatRequests.executor().shutdown();
         return database.close();
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.mcp;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.mcp.tool.LakeView;
 import datapunk.lake.model.Owner;
@@ -53,8 +54,8 @@ public final class McpEndpoint {
     }
 
     /** Handles one message; fault {@code mcp-busy}. */
-    public CompletionStage<Response> handle(Request request) {
-        var view = new LakeView(bus, request.owner(), request.allowed());
+    public CompletionStage<Response> handle(Request request, RequestScope scope) {
+        var view = new LakeView(bus, request.owner(), request.allowed(), scope);
         try {
             return CompletableFuture.supplyAsync(
                     () -> protocol().handle(view, request.protocolVersion(), request.body()),

@@ -133,7 +133,7 @@ final class WebRoutes {
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
         this.hasher = new PasswordHasher(vertx, connections.edge().limits().passwords());
-        this.sharedViews = new ShareViews(vertx, bus);
+        this.sharedViews = new ShareViews(bus);
         this.visitors = new VisitorRoutes(bus, sharedViews, hasher);
         this.sharedMap = new SharedMapRoutes(vertx, config.maps(), TILE_PATIENCE, sharedViews::describeForMap);
         this.oidc = new OidcRoutes(
@@ -251,7 +251,7 @@ final class WebRoutes {
     }
 
     private void addProtected(Router router) {
-        var answers = new AnswerSender(vertx, bus, startId);
+        var answers = new AnswerSender(bus, startId);
         QuestionRoutes.add(router, answers);
         ListeningRoute.add(router, bus, answers);
         GalleryRoutes.add(router, bus, answers);

@@ -41,7 +41,7 @@ public final class Chats {
 
     /** Reads from this pool. */
     public Chats(Pool pool, People people) {
-        this.queries = new Queries(pool, Chats.class);
+        this.queries = Queries.withinBudget(pool, Chats.class);
         this.people = people;
     }
 

@@ -20,7 +20,7 @@ public final class Directories {
 
     /** Reads from this pool. */
     public Directories(Pool pool) {
-        this.queries = new Queries(pool, Directories.class);
+        this.queries = Queries.withinBudget(pool, Directories.class);
     }
 
     /** Drops an account's directory, so that deleted contacts leave the memory too. */

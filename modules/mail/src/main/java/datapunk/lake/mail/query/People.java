@@ -39,7 +39,7 @@ public final class People {
     /** Reads from this pool. */
     public People(Pool pool, Directories directories) {
         this.directories = directories;
-        this.queries = new Queries(pool, People.class);
+        this.queries = Queries.withinBudget(pool, People.class);
     }
 
     /** The contacts by their phone numbers and email addresses. */

@@ -37,7 +37,7 @@ public final class Threads {
 
     /** Reads from this pool. */
     public Threads(Pool pool, People people) {
-        this.queries = new Queries(pool, Threads.class);
+        this.queries = Queries.withinBudget(pool, Threads.class);
         this.people = people;
     }
 

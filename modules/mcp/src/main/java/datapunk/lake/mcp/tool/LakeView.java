@@ -1,7 +1,10 @@
 package datapunk.lake.mcp.tool;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.UnreadBody;
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.store.Answer;
@@ -11,20 +14,49 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayInputStream;
+import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
 
 /** One caller's access to the lake: the account, and the kinds of data that the caller may read. Queries block. */
-public record LakeView(Bus bus, Owner owner, Set<KindGroup> allowed) {
+public final class LakeView {
     private static final int PAGE = 10_000;
+    private static final JsonFactory JSON = new JsonFactory();
+
+    /** Parsed JSON takes about this many times the memory of its text. */
+    private static final long PARSED_SIZE = 4;
+
+    private final Bus bus;
+    private final Owner owner;
+    private final Set<KindGroup> allowed;
+    private final RequestScope request;
+    /** Holds the memory of the last response. It is given up before the next query, which may have to wait. */
+    private RequestScope parsed = RequestScope.NONE;
+
+    /** The access of one request. */
+    public LakeView(Bus bus, Owner owner, Set<KindGroup> allowed, RequestScope request) {
+        this.bus = bus;
+        this.owner = owner;
+        this.allowed = allowed;
+        this.request = request;
+    }
+
+    Bus bus() {
+        return bus;
+    }
+
+    Owner owner() {
+        return owner;
+    }
+
+    Set<KindGroup> allowed() {
+        return allowed;
+    }
 
     boolean allows(KindGroup group) {
         return allowed.contains(group);
@@ -49,17 +81,25 @@ public record LakeView(Bus bus, Owner owner, Set<KindGroup> allowed) {
 
     /** The unfiltered response to a query, through the cache. */
     JsonObject query(Question question) {
-        Answer answer =
-                bus.ask(CacheApi.ANSWER, new AskSince(question, 0)).await().answer();
-        if (!answer.gzip()) {
-            return answer.body().buffer().toJsonObject();
-        }
-        try (var unpacked =
-                new GZIPInputStream(new ByteArrayInputStream(answer.body().copy()))) {
-            return Buffer.buffer(unpacked.readAllBytes()).toJsonObject();
+        parsed.close();
+        parsed = request.openChild();
+        try (UnreadBody body = load(question)) {
+            bus.results().run(owner, parsed, memory -> {
+                memory.add(PARSED_SIZE * body.size());
+                return body;
+            });
+            return (JsonObject) JacksonCodec.fromParser(JSON.createParser(body), Object.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private UnreadBody load(Question question) {
+        RequestScope scope = request.openChild();
+        Answer answer = bus.ask(CacheApi.ANSWER, new AskSince(question, 0), scope)
+                .await()
+                .answer();
+        return bus.results().hold(answer.body(), scope);
     }
 
     /** All pages of a list of the timeline. */

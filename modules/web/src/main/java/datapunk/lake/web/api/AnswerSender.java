@@ -1,6 +1,8 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.UnreadBody;
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.ServedAnswer;
@@ -9,19 +11,16 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
+import datapunk.lake.web.export.ListPages;
+import datapunk.lake.web.response.Responses;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +29,11 @@ import org.jspecify.annotations.Nullable;
  * answer shows and, while the database is away, since when it may be outdated.
  */
 public final class AnswerSender {
-    /** Larger bodies are compressed by a worker thread, not on the event loop. */
-    private static final int LARGE = 64 * 1024;
-
-    private final Vertx vertx;
     private final Bus bus;
     private final String startId;
 
     /** Gets answers from the cache. @param start new at every start, because another lake may use the port next */
-    public AnswerSender(Vertx vertx, Bus bus, String start) {
-        this.vertx = vertx;
+    public AnswerSender(Bus bus, String start) {
         this.bus = bus;
         this.startId = start;
     }
@@ -53,31 +47,32 @@ public final class AnswerSender {
             export(ctx, list, format, params.text("limit").isEmpty());
             return;
         }
-        ask(ctx, question)
+        ask(ctx, question, Responses.scopeOf(ctx))
                 .compose(served -> send(ctx, question.key(), served, answer -> sendBody(ctx, answer)))
                 .onFailure(ctx::fail);
     }
 
-    private Future<ServedAnswer> ask(RoutingContext ctx, Question question) {
-        return bus.ask(CacheApi.ANSWER, new AskSince(question, GenerationHeader.read(ctx)));
+    private Future<ServedAnswer> ask(RoutingContext ctx, Question question, RequestScope scope) {
+        return bus.ask(CacheApi.ANSWER, new AskSince(question, GenerationHeader.read(ctx)), scope);
     }
 
     /** Sends a list as a file: all of it, or one page with a link to the next. */
     private void export(RoutingContext ctx, Question.Life list, String format, boolean whole) {
-        Function<String, Future<Answer>> pageAfter = cursor -> ask(
-                        ctx,
-                        new Question.Life(list.owner(), list.part(), list.period(), list.limit(), Optional.of(cursor)))
-                .map(ServedAnswer::answer);
-        Export export = Export.of(vertx, format, list.part().code(), pageAfter)
+        Export export = Export.of(format, list.part().code())
                 .orElseThrow(() -> Params.malformed("format", "must be json, ndjson, csv, geojson, gpx or kml."));
-        ask(ctx, list)
-                .compose(served -> send(
-                        ctx,
-                        list.key() + format + whole,
-                        served,
-                        answer -> whole
-                                ? export.sendAll(ctx.response(), answer)
-                                : export.sendPage(ctx.response(), answer, next -> linkTo(ctx, next))))
+        var pages = new ListPages(
+                bus,
+                list,
+                Responses.scopeOf(ctx),
+                (page, scope) -> ask(ctx, page, scope).map(ServedAnswer::answer));
+        RequestScope first = Responses.scopeOf(ctx).openChild();
+        ask(ctx, list, first)
+                .compose(served -> send(ctx, list.key() + format + whole, served, answer -> {
+                    UnreadBody body = bus.results().hold(answer.body(), first);
+                    return whole
+                            ? export.sendAll(ctx, pages, body)
+                            : export.sendPage(ctx, pages, body, next -> linkTo(ctx, next));
+                }))
                 .onFailure(ctx::fail);
     }
 
@@ -127,32 +122,22 @@ public final class AnswerSender {
             return response.setStatusCode(204).end();
         }
         response.putHeader(HttpHeaders.CONTENT_TYPE, answer.mediaType());
-        return encoded(ctx, answer).compose(response::end);
+        boolean acceptsGzip = Gzip.accepted(ctx.request().getHeader(HttpHeaders.ACCEPT_ENCODING));
+        if (answer.gzip() && !acceptsGzip) {
+            return Responses.send(ctx, bus, answer.body(), Gzip::unpack);
+        }
+        // The server compresses a small body itself, on the event loop.
+        boolean packs = !answer.gzip() && acceptsGzip && answer.body().size() > Responses.SMALL_BYTES;
+        if (packs || answer.gzip()) {
+            response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+        }
+        return packs ? Responses.send(ctx, bus, answer.body(), Gzip::pack) : Responses.send(ctx, bus, answer.body());
     }
 
     /** Includes the question, because the map uses one tile for another with the same tag, whatever their filters. */
     private String etag(Owner owner, String key, Answer answer) {
         String asked = Integer.toHexString(key.hashCode());
         return "W/\"" + owner.shard() + "." + answer.generation() + "." + asked + "." + startId + "\"";
-    }
-
-    private Future<Buffer> encoded(RoutingContext ctx, Answer answer) {
-        boolean readable = Gzip.accepted(ctx.request().getHeader(HttpHeaders.ACCEPT_ENCODING));
-        if (answer.gzip() && !readable) {
-            return onWorker(() -> Gzip.unpack(answer.body().copy()));
-        }
-        if (!answer.gzip() && readable && answer.body().size() > LARGE) {
-            ctx.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-            return onWorker(() -> Gzip.pack(answer.body().copy()));
-        }
-        if (answer.gzip()) {
-            ctx.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-        }
-        return Future.succeededFuture(answer.body().buffer());
-    }
-
-    private Future<Buffer> onWorker(Supplier<byte[]> work) {
-        return vertx.executeBlocking(work::get, false).map(bytes -> Buffer.buffer(Objects.requireNonNull(bytes)));
     }
 
     private static boolean matches(@Nullable String header, String tag) {

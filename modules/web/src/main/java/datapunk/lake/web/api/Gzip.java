@@ -1,9 +1,8 @@
 package datapunk.lake.web.api;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -31,21 +30,15 @@ final class Gzip {
         return false;
     }
 
-    static byte[] pack(byte[] plain) {
-        var out = new ByteArrayOutputStream(plain.length / 4 + 64);
+    static void pack(InputStream plain, OutputStream out) throws IOException {
         try (var gzip = new GZIPOutputStream(out, 8192)) {
-            gzip.write(plain);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            plain.transferTo(gzip);
         }
-        return out.toByteArray();
     }
 
-    static byte[] unpack(byte[] packed) {
-        try (var gzip = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-            return gzip.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    static void unpack(InputStream packed, OutputStream out) throws IOException {
+        try (var gzip = new GZIPInputStream(packed)) {
+            gzip.transferTo(out);
         }
     }
 }

@@ -1,9 +1,9 @@
 package datapunk.lake.web.download;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.share.PrivacyZone;
@@ -11,10 +11,10 @@ import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.web.export.ListPages;
 import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.export.RecordShape;
 import datapunk.lake.web.geofence.GeofenceJson;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes a whole account as a ZIP file; see {@code docs/export.md}. Blocks; for one virtual thread. */
 final class AccountArchive {
@@ -116,20 +117,11 @@ final class AccountArchive {
 
     private long writeList(LifePart part, OutputStream out) throws IOException {
         var list = new ExportRequest.TimelineList(part, Period.ALWAYS, "ndjson");
-        long count = 0;
-        Optional<String> after = Optional.empty();
-        do {
-            JsonObject page = bus.ask(StoreApi.ANSWER, list.page(owner, after))
-                    .await()
-                    .body()
-                    .buffer()
-                    .toJsonObject();
-            for (Object element : page.getJsonArray(part.code())) {
-                ExportZip.writeLine(out, Json.encode(element));
-                count++;
-            }
-            after = Optional.ofNullable(page.getString("next"));
-        } while (after.isPresent());
-        return count;
+        var count = new AtomicLong();
+        ListPages.fromStore(bus, list.firstPage(owner), RequestScope.NONE).visitFrom(Optional.empty(), element -> {
+            ExportZip.writeLine(out, element.encode());
+            count.incrementAndGet();
+        });
+        return count.get();
     }
 }

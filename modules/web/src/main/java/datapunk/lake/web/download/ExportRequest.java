@@ -43,8 +43,8 @@ sealed interface ExportRequest {
         }
 
         /** The query for one page. */
-        Question.Life page(Owner owner, Optional<String> after) {
-            return new Question.Life(owner, part, period, 2_000, after);
+        Question.Life firstPage(Owner owner) {
+            return new Question.Life(owner, part, period, 2_000, Optional.empty());
         }
     }
 

@@ -3,7 +3,6 @@ package datapunk.lake.web.download;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.AuditAction;
@@ -14,6 +13,9 @@ import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
+import datapunk.lake.web.export.ListPages;
+import datapunk.lake.web.response.ResponseStream;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -31,7 +33,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -162,11 +163,10 @@ public final class ExportRoutes {
     }
 
     private void sendList(RoutingContext ctx, Owner owner, ExportRequest.TimelineList list) {
-        Function<Optional<String>, Future<Answer>> page = after -> bus.ask(StoreApi.ANSWER, list.page(owner, after));
-        Export export = Export.of(ctx.vertx(), list.extension(), list.name(), after -> page.apply(Optional.of(after)))
-                .orElseThrow();
-        page.apply(Optional.empty())
-                .compose(first -> export.sendAll(ctx.response(), first))
+        var pages = ListPages.fromStore(bus, list.firstPage(owner), Responses.scopeOf(ctx));
+        Export export = Export.of(list.extension(), list.name()).orElseThrow();
+        pages.load(Optional.empty())
+                .compose(first -> export.sendAll(ctx, pages, first))
                 .onFailure(ctx::fail);
     }
 

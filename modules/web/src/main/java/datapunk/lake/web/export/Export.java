@@ -1,49 +1,38 @@
 package datapunk.lake.web.export;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.UnreadBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 
 /**
  * Sends a list as one file, holding one page of it in memory at a time. If a later page fails, the connection is reset,
  * so that no client takes the part for the whole.
  */
 public final class Export {
-    private final Vertx vertx;
     private final ExportFormat format;
     private final String name;
-    private final Function<String, Future<Answer>> pageAfter;
+    private boolean hasElements;
+    private boolean acceptsAny;
 
-    private record Page(List<JsonObject> elements, Optional<String> next) {}
-
-    private Export(Vertx vertx, ExportFormat format, String name, Function<String, Future<Answer>> pageAfter) {
-        this.vertx = vertx;
+    private Export(ExportFormat format, String name) {
         this.format = format;
         this.name = name;
-        this.pageAfter = pageAfter;
     }
 
-    /**
-     * An export, if the format is known.
-     *
-     * @param name the name of the list in its JSON pages
-     * @param pageAfter gets the page after a cursor
-     */
-    public static Optional<Export> of(
-            Vertx vertx, String format, String name, Function<String, Future<Answer>> pageAfter) {
+    /** An export of the list with this name, if the format is known. */
+    public static Optional<Export> of(String format, String name) {
         Optional<ExportFormat> known = switch (format.toLowerCase(Locale.ROOT)) {
             case "ndjson" -> Optional.of(new Ndjson());
             case "csv" -> Optional.of(new Csv());
@@ -52,72 +41,60 @@ public final class Export {
             case "kml" -> Optional.of(new Kml());
             default -> Optional.empty();
         };
-        return known.map(writer -> new Export(vertx, writer, name, pageAfter));
+        return known.map(writer -> new Export(writer, name));
     }
 
     /** Sends the first page and all that follow it. */
-    public Future<Void> sendAll(HttpServerResponse response, Answer first) {
-        return parse(first).compose(page -> send(response, page));
+    public Future<Void> sendAll(RoutingContext ctx, ListPages pages, UnreadBody first) {
+        return send(ctx, pages, first, _ -> true);
     }
 
     /** Sends one page. If there are more, {@code onNext} gets the cursor before the headers are sent. */
-    public Future<Void> sendPage(HttpServerResponse response, Answer answer, Consumer<String> onNext) {
-        return parse(answer).compose(page -> {
-            page.next().ifPresent(onNext);
-            return send(response, new Page(page.elements(), Optional.empty()));
+    public Future<Void> sendPage(RoutingContext ctx, ListPages pages, UnreadBody page, Consumer<String> onNext) {
+        return send(ctx, pages, page, next -> {
+            onNext.accept(next);
+            return false;
         });
     }
 
-    private Future<Void> send(HttpServerResponse response, Page first) {
-        if (!first.elements().isEmpty() && first.elements().stream().noneMatch(format::accepts)) {
-            throw Fault.user("no-positions", "There are no coordinates in " + name + ". Use format=csv or ndjson.")
-                    .exception();
-        }
-        return survey(first).compose(_ -> {
-            response.putHeader(HttpHeaders.CONTENT_TYPE, format.mediaType()).setChunked(true);
-            return response.write(format.header(name))
-                    .compose(_ -> write(response, first))
-                    .onFailure(_ -> response.reset());
+    private Future<Void> send(RoutingContext ctx, ListPages pages, UnreadBody first, Predicate<String> continuesAfter) {
+        ctx.response().putHeader(HttpHeaders.CONTENT_TYPE, format.mediaType());
+        return Responses.stream(ctx, out -> {
+            Optional<String> next;
+            try (first) {
+                next = pages.visit(first, this::survey).filter(continuesAfter);
+                if (hasElements && !acceptsAny) {
+                    throw Fault.user(
+                                    "no-positions",
+                                    "There are no coordinates in " + name + ". Use format=csv or ndjson.")
+                            .exception();
+                }
+                if (next.isPresent() && format.needsSurvey()) {
+                    pages.visitFrom(next, this::survey);
+                }
+                write(out, format.header(name));
+                pages.visit(first, element -> write(out, element));
+            }
+            if (next.isPresent()) {
+                pages.visitFrom(next, element -> write(out, element));
+            }
+            write(out, format.footer());
         });
     }
 
-    private Future<Void> survey(Page page) {
-        if (!format.needsSurvey()) {
-            return Future.succeededFuture();
+    private void survey(JsonObject element) {
+        hasElements = true;
+        acceptsAny = acceptsAny || format.accepts(element);
+        format.survey(List.of(element));
+    }
+
+    private void write(OutputStream out, JsonObject element) throws IOException {
+        if (format.accepts(element)) {
+            write(out, format.element(element));
         }
-        format.survey(page.elements());
-        return page.next().map(next -> after(next).compose(this::survey)).orElseGet(Future::succeededFuture);
     }
 
-    private Future<Void> write(HttpServerResponse response, Page page) {
-        Optional<String> next = page.next();
-        return vertx.executeBlocking(
-                        () -> page.elements().stream()
-                                .filter(format::accepts)
-                                .map(format::element)
-                                .collect(Collectors.joining()),
-                        false)
-                .compose(response::write)
-                .compose(_ -> next.map(cursor -> after(cursor).compose(following -> write(response, following)))
-                        .orElseGet(() -> response.end(format.footer())));
-    }
-
-    private Future<Page> after(String cursor) {
-        return pageAfter.apply(cursor).compose(this::parse);
-    }
-
-    private Future<Page> parse(Answer answer) {
-        return vertx.<Page>executeBlocking(
-                        () -> {
-                            JsonObject json = answer.body().buffer().toJsonObject();
-                            JsonArray list = json.getJsonArray(name);
-                            return new Page(
-                                    IntStream.range(0, list.size())
-                                            .mapToObj(list::getJsonObject)
-                                            .toList(),
-                                    Optional.ofNullable(json.getString("next")));
-                        },
-                        false)
-                .map(Objects::requireNonNull);
+    private static void write(OutputStream out, String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

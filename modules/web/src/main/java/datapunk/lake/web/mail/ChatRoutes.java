@@ -25,23 +25,23 @@ public final class ChatRoutes {
 
     /** Adds the routes, which need sign-in. */
     public static void add(Router router, Bus bus) {
-        router.get("/api/chats").handler(ctx -> send(ctx, bus.ask(ChatApi.CONVERSATIONS, conversations(ctx))));
+        router.get("/api/chats").handler(ctx -> send(ctx, bus, ChatApi.CONVERSATIONS, conversations(ctx)));
         router.get("/api/chats/messages/:id").handler(ctx -> {
             var request = new ChatApi.LocateMessage(owner(ctx), message("id", Params.path(ctx, "id")));
-            send(ctx, bus.ask(ChatApi.LOCATE, request));
+            send(ctx, bus, ChatApi.LOCATE, request);
         });
         router.get("/api/chats/:id").handler(ctx -> {
             ZoneId zone = ZoneId.of(new Params(ctx.queryParams()).zone());
-            send(ctx, bus.ask(ChatApi.CONVERSATION, new ChatApi.ReadConversation(owner(ctx), conversation(ctx), zone)));
+            send(ctx, bus, ChatApi.CONVERSATION, new ChatApi.ReadConversation(owner(ctx), conversation(ctx), zone));
         });
         router.get("/api/chats/:id/messages").handler(ctx -> {
             var params = new Params(ctx.queryParams());
             int limit = params.integer("limit", PAGE, 1, LARGEST_PAGE);
             send(
                     ctx,
-                    bus.ask(
-                            ChatApi.MESSAGES,
-                            new ChatApi.ListMessages(owner(ctx), conversation(ctx), anchor(params), limit)));
+                    bus,
+                    ChatApi.MESSAGES,
+                    new ChatApi.ListMessages(owner(ctx), conversation(ctx), anchor(params), limit));
         });
     }
 

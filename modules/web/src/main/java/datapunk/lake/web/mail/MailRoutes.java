@@ -1,14 +1,15 @@
 package datapunk.lake.web.mail;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
-import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
+import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -30,8 +31,8 @@ public final class MailRoutes {
         var routes = new MailRoutes(bus);
         router.get("/api/mail/threads").handler(routes::threads);
         router.get("/api/mail/labels")
-                .handler(ctx -> send(ctx, bus.ask(MailApi.LABELS, new MailApi.ListLabels(owner(ctx)))));
-        router.get("/api/mail/threads/:id").handler(ctx -> send(ctx, bus.ask(MailApi.THREAD, email(ctx))));
+                .handler(ctx -> send(ctx, bus, MailApi.LABELS, new MailApi.ListLabels(owner(ctx))));
+        router.get("/api/mail/threads/:id").handler(ctx -> send(ctx, bus, MailApi.THREAD, email(ctx)));
         router.get("/api/mail/messages/:id").handler(routes::message);
         router.get("/api/mail/messages/:id/original").handler(ctx -> routes.download(ctx, OptionalInt.empty()));
         router.get("/api/mail/messages/:id/parts/:part")
@@ -49,17 +50,17 @@ public final class MailRoutes {
                 PeriodParser.of(params),
                 params.flag("junk", true));
         Optional<ItemId> after = params.text("after").map(text -> id("after", text));
-        send(ctx, bus.ask(MailApi.THREADS, new MailApi.ListThreads(owner(ctx), filter, after, limit(params))));
+        send(ctx, bus, MailApi.THREADS, new MailApi.ListThreads(owner(ctx), filter, after, limit(params)));
     }
 
     private void message(RoutingContext ctx) {
         boolean images = new Params(ctx.queryParams()).flag("images", false);
-        send(ctx, bus.ask(MailApi.MESSAGE, new MailApi.ReadMessage(email(ctx), images)));
+        send(ctx, bus, MailApi.MESSAGE, new MailApi.ReadMessage(email(ctx), images));
     }
 
     private void correspondents(RoutingContext ctx) {
         var request = new MailApi.ListCorrespondents(owner(ctx), limit(new Params(ctx.queryParams())));
-        send(ctx, bus.ask(MailApi.CORRESPONDENTS, request));
+        send(ctx, bus, MailApi.CORRESPONDENTS, request);
     }
 
     private void download(RoutingContext ctx, OptionalInt part) {
@@ -71,13 +72,13 @@ public final class MailRoutes {
     private void people(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
         var request = new MailApi.ListPeople(owner(ctx), params.text("q").orElse(""), offset(params), limit(params));
-        send(ctx, bus.ask(MailApi.PEOPLE, request));
+        send(ctx, bus, MailApi.PEOPLE, request);
     }
 
     private void person(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
         String person = person("id", Params.path(ctx, "id"));
-        send(ctx, bus.ask(MailApi.PERSON, new MailApi.ReadPerson(owner(ctx), person, offset(params), limit(params))));
+        send(ctx, bus, MailApi.PERSON, new MailApi.ReadPerson(owner(ctx), person, offset(params), limit(params)));
     }
 
     static Owner owner(RoutingContext ctx) {
@@ -122,11 +123,9 @@ public final class MailRoutes {
         return params.integer("offset", 0, 0, Integer.MAX_VALUE);
     }
 
-    static void send(RoutingContext ctx, Future<MailApi.Json> response) {
-        response.compose(json -> ctx.response()
-                        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                        .end(json.body().buffer()))
+    static <Q extends BusMessage> void send(RoutingContext ctx, Bus bus, Call<Q, MailApi.Json> call, Q request) {
+        bus.ask(call, request, Responses.scopeOf(ctx))
+                .compose(json -> Responses.sendJson(ctx, bus, json.body()))
                 .onFailure(ctx::fail);
     }
 }

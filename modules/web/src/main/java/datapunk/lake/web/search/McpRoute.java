@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
@@ -43,7 +44,9 @@ public final class McpRoute {
                 caller.allowed(),
                 Optional.ofNullable(ctx.request().getHeader("MCP-Protocol-Version")),
                 Objects.requireNonNullElse(ctx.body().asString("UTF-8"), ""));
-        Future.fromCompletionStage(endpoint.handle(request), ctx.vertx().getOrCreateContext())
+        Future.fromCompletionStage(
+                        endpoint.handle(request, Responses.scopeOf(ctx)),
+                        ctx.vertx().getOrCreateContext())
                 .compose(reply -> send(ctx.response(), reply))
                 .onFailure(ctx::fail);
     }

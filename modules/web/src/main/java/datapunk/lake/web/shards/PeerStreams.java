@@ -1,7 +1,7 @@
 package datapunk.lake.web.shards;
 
 import datapunk.lake.bus.Done;
-import datapunk.lake.web.download.ResponseStream;
+import datapunk.lake.web.response.ResponseStream;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;

@@ -13,6 +13,7 @@ import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.devices.QrCodes;
 import datapunk.lake.web.password.PasswordHasher;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -104,8 +105,8 @@ public final class ShareRoutes {
     }
 
     private Future<Void> sendPreview(RoutingContext ctx, ViewJson.Heading heading) {
-        return views.read(Caller.of(ctx).owner(), heading.content())
-                .compose(view -> views.send(ctx, heading, view, true));
+        return views.read(Caller.of(ctx).owner(), heading.content(), Responses.scopeOf(ctx))
+                .compose(view -> views.send(ctx, Caller.of(ctx).owner(), heading, view, true));
     }
 
     private void revoke(RoutingContext ctx) {

@@ -2,6 +2,9 @@ package datapunk.lake.web.share;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.BodyWriter;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareContent;
@@ -11,9 +14,8 @@ import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
 import datapunk.lake.bus.store.share.SharedView.SharedPosition;
 import datapunk.lake.bus.store.share.SharedView.SharedRoute;
 import datapunk.lake.bus.store.share.SharedView.SharedStay;
-import io.vertx.core.buffer.Buffer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -42,8 +44,8 @@ final class ViewJson {
     }
 
     /** The JSON of a view. A long one takes a moment, so this must not run on an event loop. */
-    static Buffer encode(Heading heading, SharedView view, boolean isForOwner) throws IOException {
-        var bytes = new ByteArrayOutputStream();
+    static Body encode(Reservation memory, Heading heading, SharedView view, boolean isForOwner) {
+        var bytes = new BodyWriter(memory);
         try (JsonGenerator out = JSON.createGenerator(bytes)) {
             out.writeStartObject();
             new ViewJson(out).writeView(heading, view);
@@ -55,8 +57,10 @@ final class ViewJson {
                 out.writeEndObject();
             }
             out.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return Buffer.buffer(bytes.toByteArray());
+        return bytes.toBody();
     }
 
     private void writeView(Heading heading, SharedView view) throws IOException {

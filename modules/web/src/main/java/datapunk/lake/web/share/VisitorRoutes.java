@@ -3,6 +3,7 @@ package datapunk.lake.web.share;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.share.Share;
@@ -14,6 +15,7 @@ import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.password.PasswordHasher;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -28,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The routes under {@code /api/shared}, which are all that the token of a link opens. Thread-safe. */
 public final class VisitorRoutes {
@@ -80,8 +81,8 @@ public final class VisitorRoutes {
     private void sendView(RoutingContext ctx) {
         Share share = Visit.of(ctx).share();
         bus.ask(ShareApi.MARK_USED, new ShareApi.ShareId(share.owner(), share.id()))
-                .transform(_ -> views.read(share))
-                .compose(view -> views.send(ctx, ViewJson.Heading.of(share), view, false))
+                .transform(_ -> views.read(share, Responses.scopeOf(ctx)))
+                .compose(view -> views.send(ctx, share.owner(), ViewJson.Heading.of(share), view, false))
                 .onFailure(ctx::fail);
     }
 
@@ -106,11 +107,11 @@ public final class VisitorRoutes {
         Share share = Visit.of(ctx).share();
         int size = MediaRoutes.readSize(ctx);
         ItemId id = ItemId.parse(Params.path(ctx, "id")).filter(ItemId::hasTime).orElseThrow(PHOTO_UNKNOWN::exception);
-        var closed = new AtomicBoolean();
-        ctx.addEndHandler(_ -> closed.set(true));
-        findPhoto(share, id)
+        RequestScope scope = Responses.scopeOf(ctx);
+        findPhoto(share, id, scope)
                 .map(photo -> new MediaApi.Item(share.owner(), photo.file()))
-                .compose(file -> bus.ask(MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(file, size, true, closed::get))
+                .compose(file -> bus.ask(
+                                MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(file, size, true, scope::isClosed))
                         .recover(error ->
                                 Future.failedFuture((isLasting(error) ? PHOTO_UNKNOWN : PHOTO_BUSY).exception())))
                 .compose(copy -> ctx.response()
@@ -126,7 +127,7 @@ public final class VisitorRoutes {
     }
 
     /** Builds the view of the days around the photo, so that the same rules decide as for the page. */
-    private Future<SharedPhoto> findPhoto(Share share, ItemId id) {
+    private Future<SharedPhoto> findPhoto(Share share, ItemId id, RequestScope scope) {
         if (!(share.content() instanceof ShareContent.Days days)) {
             throw PHOTO_UNKNOWN.exception();
         }
@@ -136,7 +137,7 @@ public final class VisitorRoutes {
         if (last.isBefore(first)) {
             throw PHOTO_UNKNOWN.exception();
         }
-        return views.read(share.owner(), new ShareContent.Days(first, last, days.photos()))
+        return views.read(share.owner(), new ShareContent.Days(first, last, days.photos()), scope)
                 .map(view -> view.photos()
                         .filter(photo -> photo.id().equals(id))
                         .findAny()

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,8 +31,12 @@ class GzipTest {
     }
 
     @Test
-    void compressingLosesNothing() {
+    void compressingLosesNothing() throws IOException {
         byte[] bytes = "abc".repeat(5000).getBytes();
-        assertArrayEquals(bytes, Gzip.unpack(Gzip.pack(bytes)));
+        var packed = new ByteArrayOutputStream();
+        Gzip.pack(new ByteArrayInputStream(bytes), packed);
+        var unpacked = new ByteArrayOutputStream();
+        Gzip.unpack(new ByteArrayInputStream(packed.toByteArray()), unpacked);
+        assertArrayEquals(bytes, unpacked.toByteArray());
     }
 }

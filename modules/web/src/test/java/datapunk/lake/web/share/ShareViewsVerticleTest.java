@@ -3,6 +3,7 @@ package datapunk.lake.web.share;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
@@ -43,10 +44,13 @@ class ShareViewsVerticleTest {
         Bus bus = Bus.of(vertx);
         var queries = new AtomicInteger();
         bus.answer(ShareApi.VIEW, _ -> Future.succeededFuture(viewOf(queries.incrementAndGet())));
-        var views = new ShareViews(vertx, bus);
+        var views = new ShareViews(bus);
 
         Promise<List<SharedView>> seen = Promise.promise();
-        vertx.runOnContext(_ -> Future.all(views.read(LINK), views.read(LINK), views.read(LINK))
+        vertx.runOnContext(_ -> Future.all(
+                        views.read(LINK, new RequestScope()),
+                        views.read(LINK, new RequestScope()),
+                        views.read(LINK, new RequestScope()))
                 .map(all -> all.<SharedView>list())
                 .onComplete(seen));
 

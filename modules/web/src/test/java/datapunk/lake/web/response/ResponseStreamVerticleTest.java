@@ -1,4 +1,4 @@
-package datapunk.lake.web.download;
+package datapunk.lake.web.response;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -1,9 +1,10 @@
-package datapunk.lake.web.download;
+package datapunk.lake.web.response;
 
 import datapunk.lake.bus.FaultException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,8 @@ public final class ResponseStream extends OutputStream {
     private final HttpServerResponse response;
     private final LongConsumer onChunk;
     private final Supplier<Future<?>> check;
-    private Buffer chunk = Buffer.buffer(CHUNK);
+    private final int chunkBytes;
+    private Buffer chunk = Buffer.buffer();
     private Future<Void> sent = Future.succeededFuture();
 
     /**
@@ -31,6 +33,16 @@ public final class ResponseStream extends OutputStream {
      */
     public ResponseStream(
             Context context, HttpServerResponse response, LongConsumer onChunk, Supplier<Future<?>> check) {
+        this(context, response, onChunk, check, CHUNK);
+    }
+
+    ResponseStream(
+            Context context,
+            HttpServerResponse response,
+            LongConsumer onChunk,
+            Supplier<Future<?>> check,
+            int chunkBytes) {
+        this.chunkBytes = chunkBytes;
         this.context = context;
         this.response = response;
         this.onChunk = onChunk;
@@ -50,14 +62,19 @@ public final class ResponseStream extends OutputStream {
     }
 
     private void sendIfFull() throws IOException {
-        if (chunk.length() >= CHUNK) {
+        if (chunk.length() >= chunkBytes) {
             sendChunk();
         }
     }
 
     /** Sends what has been written, even if the chunk is not full. */
     public void sendChunk() throws IOException {
-        send(full -> (response.headWritten() ? response : response.setChunked(true)).write(full));
+        send(full -> {
+            if (!response.headWritten() && !response.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+                response.setChunked(true);
+            }
+            return response.write(full);
+        });
     }
 
     /** Sends the rest, and tells the client that the body is complete. {@code beforeEnd} runs on the event loop. */
@@ -72,7 +89,7 @@ public final class ResponseStream extends OutputStream {
     private void send(Function<Buffer, Future<Void>> how) throws IOException {
         awaitSent();
         Buffer full = chunk;
-        chunk = Buffer.buffer(CHUNK);
+        chunk = Buffer.buffer(chunkBytes);
         onChunk.accept(full.length());
         sent = Future.future(written -> context.runOnContext(
                 _ -> check.get().compose(_ -> failAsClosed(how.apply(full))).onComplete(written)));

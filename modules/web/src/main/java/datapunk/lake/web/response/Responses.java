@@ -1,0 +1,103 @@
+package datapunk.lake.web.response;
+
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.UnreadBody;
+import datapunk.lake.bus.trace.TraceSpan;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+
+/** Sends results without copying them, however slowly the client reads. */
+public final class Responses {
+    /** A larger body is streamed. A stalled connection holds about this much, outside the budget. */
+    public static final int SMALL_BYTES = 64 * 1024;
+
+    private static final String SCOPE = "lake.scope";
+
+    private Responses() {}
+
+    /** Writes a body, and may block. */
+    public interface Content {
+        /** Writes all of it. */
+        void write(OutputStream out) throws IOException;
+    }
+
+    /** Copies a result to the response, perhaps in another encoding. */
+    public interface Coding {
+        /** Copies all of it. */
+        void copy(InputStream in, OutputStream out) throws IOException;
+    }
+
+    /** The scope that closes when the response has ended or the client has gone. */
+    public static RequestScope scopeOf(RoutingContext ctx) {
+        if (ctx.get(SCOPE) instanceof RequestScope known) {
+            return known;
+        }
+        var scope = new RequestScope();
+        ctx.put(SCOPE, scope);
+        if (ctx.response().closed() || ctx.response().ended()) {
+            scope.close();
+        } else {
+            ctx.addEndHandler(_ -> scope.close());
+        }
+        return scope;
+    }
+
+    /** Sends JSON that must not be cached, which was read in {@link #scopeOf}. */
+    public static Future<Void> sendJson(RoutingContext ctx, Bus bus, Body json) {
+        ctx.response()
+                .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        return send(ctx, bus, json);
+    }
+
+    /** Sends a result that was read in {@link #scopeOf}. */
+    public static Future<Void> send(RoutingContext ctx, Bus bus, Body body) {
+        if (body.size() <= SMALL_BYTES) {
+            return ctx.response().end(body.buffer());
+        }
+        ctx.response().putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.size()));
+        return send(ctx, bus, body, InputStream::transferTo);
+    }
+
+    /** The same in another encoding. */
+    public static Future<Void> send(RoutingContext ctx, Bus bus, Body body, Coding coding) {
+        UnreadBody unread = bus.results().hold(body, scopeOf(ctx));
+        return stream(ctx, out -> {
+            try (unread) {
+                coding.copy(unread, out);
+            }
+        });
+    }
+
+    /** Writes the body on a virtual thread. A client that leaves is no failure. */
+    public static Future<Void> stream(RoutingContext ctx, Content content) {
+        Context context = ctx.vertx().getOrCreateContext();
+        var out = new ResponseStream(context, ctx.response(), _ -> {}, Future::succeededFuture, SMALL_BYTES / 2);
+        Promise<Void> sent = Promise.promise();
+        Thread.ofVirtual()
+                .name("response")
+                .uncaughtExceptionHandler((_, error) -> context.runOnContext(_ -> sent.fail(error)))
+                .start(TraceSpan.current().wrap(() -> {
+                    try {
+                        content.write(out);
+                        out.end(() -> {});
+                    } catch (ClosedChannelException _) {
+                        context.runOnContext(_ -> ctx.response().reset());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    context.runOnContext(_ -> sent.complete());
+                }));
+        return sent.future();
+    }
+}
