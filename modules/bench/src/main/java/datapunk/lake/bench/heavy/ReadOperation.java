@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.Yaml;
@@ -74,10 +75,11 @@ record ReadOperation(String name, Map<String, JsonObject> parameters, Set<String
 
     private static JsonObject resolve(JsonObject document, JsonObject node) {
         String reference = node.getString("$ref");
-        return reference == null
-                ? node
-                : resolve(document, (JsonObject)
-                        JsonPointer.from(reference.substring(1)).queryJson(document));
+        if (reference == null) {
+            return node;
+        }
+        Object target = JsonPointer.from(reference.substring(1)).queryJson(document);
+        return resolve(document, (JsonObject) Objects.requireNonNull(target, reference));
     }
 
     private static ReadOperation readTool(JsonObject tool) {
