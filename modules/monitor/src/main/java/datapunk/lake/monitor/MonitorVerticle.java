@@ -2,6 +2,7 @@ package datapunk.lake.monitor;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.MetricsText;
@@ -59,6 +60,12 @@ final class MonitorVerticle extends VerticleBase {
             List<Metric> values = new ArrayList<>(healthReports.metrics());
             reads.forEach(read -> values.addAll(read.result()));
             values.addAll(ProcessMetrics.jvm());
+            ResultMemory.Usage usage = bus.results().usage();
+            values.add(
+                    Metric.of("lake_results_max_bytes", (double) bus.results().capacity()));
+            values.add(Metric.of("lake_results_reserved_bytes", (double) usage.reserved()));
+            values.add(Metric.of("lake_results_spooled_bytes", (double) usage.spooled()));
+            values.add(Metric.of("lake_results_waiting", usage.waiting()));
             return vertx.executeBlocking(() -> new MetricsText(metrics.scrape(values)), false)
                     .map(Objects::requireNonNull);
         });

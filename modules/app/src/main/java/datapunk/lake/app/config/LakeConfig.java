@@ -2,6 +2,7 @@ package datapunk.lake.app.config;
 
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
 import datapunk.lake.edge.outbound.Authorities;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  * @param live the ways besides HTTP on which messages come
  * @param databaseUrl PostgreSQL to use; a private one when empty
  * @param databasePool number of connections for questions
+ * @param resultBytes memory for the results of requests
  * @param redisUrl Redis to use; a private one when empty
  * @param cache settings of the cache by key, as they were given; the cache checks them and ignores invalid ones
  * @param uploadBytes largest upload
@@ -47,6 +49,7 @@ public record LakeConfig(
         LiveConfig live,
         Optional<String> databaseUrl,
         int databasePool,
+        long resultBytes,
         Optional<String> redisUrl,
         Map<String, String> cache,
         long uploadBytes,
@@ -103,6 +106,7 @@ public record LakeConfig(
                 LiveConfig.of(s, data),
                 s.text(Setting.DATABASE_URL),
                 (int) s.number(Setting.DATABASE_POOL, 1, 100),
+                readResultBytes(s),
                 ServerUrls.redis(s, data),
                 s.withPrefix(CACHE),
                 s.number(Setting.UPLOAD_BYTES, 1 << 20, 1L << 42),
@@ -122,6 +126,23 @@ public record LakeConfig(
                         true),
                 StorageConfig.of(s, data),
                 MonitoringConfig.of(s, data));
+    }
+
+    /** The heap limits the value at start-up, because other commands run with another heap. */
+    private static long readResultBytes(Settings s) {
+        return s.text(Setting.RESULTS_BYTES).isEmpty()
+                ? ResultMemory.defaultCapacity()
+                : s.number(Setting.RESULTS_BYTES, 1 << 20, 1L << 40);
+    }
+
+    /** The budget for results; fails if it leaves too little of this process's heap for everything else. */
+    public ResultMemory createResultMemory() {
+        long most = Runtime.getRuntime().maxMemory() / 4 * 3;
+        if (resultBytes > most) {
+            throw new ConfigException("lake.results.bytes can be at most " + (most >> 20)
+                    + "m, which is three quarters of the heap. Lower it, or raise LAKE_HEAP.");
+        }
+        return new ResultMemory(resultBytes, data.resolve("tmp"));
     }
 
     private static EdgeConfig edge(Settings s, Path data) {
@@ -179,6 +200,7 @@ public record LakeConfig(
                 live,
                 databaseUrl,
                 databasePool,
+                resultBytes,
                 redisUrl,
                 cache,
                 uploadBytes,
@@ -203,6 +225,7 @@ public record LakeConfig(
                 live,
                 databaseUrl,
                 databasePool,
+                resultBytes,
                 redisUrl,
                 cache,
                 uploadBytes,
@@ -227,6 +250,7 @@ public record LakeConfig(
                 live,
                 databaseUrl,
                 databasePool,
+                resultBytes,
                 redisUrl,
                 cache,
                 uploadBytes,

@@ -49,6 +49,8 @@ public enum Setting {
     DATABASE_URL("lake.database.url", ""),
     /** Number of connections for questions. */
     DATABASE_POOL("lake.database.pool", "8"),
+    /** Memory for the results of requests, bytes; empty for a share of the heap. */
+    RESULTS_BYTES("lake.results.bytes", ""),
     /** Redis to use instead of a private one. */
     REDIS_URL("lake.redis.url", ""),
     /** PEM file of the certificate authority of that Redis; empty for those that Java trusts. */

@@ -115,7 +115,7 @@ public final class RunningLake implements AutoCloseable {
             closeables.push(telemetry);
             Vertx vertx = telemetry.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
-            Bus bus = Bus.of(vertx, telemetry.tracing());
+            Bus bus = Bus.of(vertx, telemetry.tracing(), config.createResultMemory());
             var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());
             var web = new WebModule(
                     vertx, bus, webConfig, edge, config.storage().objects().originals());
