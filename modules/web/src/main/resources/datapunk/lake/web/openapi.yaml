@@ -1208,6 +1208,7 @@ paths:
       operationId: shapes
       x-access: member
       summary: List items (stays, paths, places, notes, web visits and more) in time order. Items without a time come last.
+      description: A page of very large items ends before `limit`, at about 65 MB with the default heap. Follow `next`.
       parameters:
         - {$ref: '#/components/parameters/Box'}
         - {$ref: '#/components/parameters/Polygon'}
@@ -6204,7 +6205,7 @@ components:
         day: {type: string, format: date}
         fixes: {$ref: '#/components/schemas/Rows'}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}}
-        features_next: {type: string, description: 'Present if there are more than 100,000 features: the `after` value with which to continue this day in `/api/shapes`.'}
+        features_next: {type: string, description: 'Present if there are more than 100,000 features, or more than fit into one response: the `after` value with which to continue this day in `/api/shapes`.'}
     Days:
       type: object
       examples:
