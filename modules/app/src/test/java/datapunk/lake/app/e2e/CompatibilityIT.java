@@ -1,6 +1,7 @@
 package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.release.OpenApiFacts;
@@ -16,12 +17,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ class CompatibilityIT {
     Path folder;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Properties credentials = new Properties();
+    private String token = "";
     private URI url;
 
     static List<Path> releases() throws IOException {
@@ -54,9 +55,8 @@ class CompatibilityIT {
     @ParameterizedTest
     @MethodSource("releases")
     void aReleaseIsStillServed(Path release) throws Exception {
-        try (var in = Files.newInputStream(release.resolve("credentials.properties"))) {
-            credentials.load(in);
-        }
+        var recorded = new RecordedRelease(release);
+        token = recorded.readCredential("token");
         TestDatabase database = TestServers.database();
         try (var program = new LakeProgram(folder.resolve("data"), database.url())
                 .withVariable("LAKE_REDIS_URL", TestServers.redisUrl())
@@ -67,11 +67,13 @@ class CompatibilityIT {
             try (var lake = program.up()) {
                 url = lake.runningProcess().url();
                 assertEquals(List.of(), changedResponses(release, program));
-                uploadDeletionAndDeviceKeyStillWork(lake);
-                assertEquals(
-                        List.of(),
-                        OpenApiFacts.breaks(
-                                Files.readString(release.resolve("openapi.yaml")), get("/api/openapi.yaml")));
+                uploadDeletionAndDeviceKeyStillWork(lake, recorded.readCredential("key"));
+                if (recorded.hasExport()) {
+                    RecordedRelease.checkRemovedMessages(
+                            url, lake.runningProcess().key(), folder);
+                    assertEquals(404, recorded.openShareLink(url).statusCode(), "A restore revokes all share links.");
+                }
+                assertEquals(List.of(), OpenApiFacts.breaks(readOpenApi(release), get("/api/openapi.yaml")));
                 try (var connection = database.connect()) {
                     Set<String> offered =
                             ProgramInterface.of(get("/metrics"), connection, Path.of("../../config/lake.properties"));
@@ -85,6 +87,62 @@ class CompatibilityIT {
                 }
             }
         }
+    }
+
+    /** Release 0fbe4160 names two schemas Move. The first, and the references before it, mean the move of an account. */
+    private static String readOpenApi(Path release) throws IOException {
+        String yaml = Files.readString(release.resolve("openapi.yaml"));
+        if (!release.endsWith("0fbe4160")) {
+            return yaml;
+        }
+        List<String> parts = List.of(yaml.split("\n    Move:\n", 2));
+        return parts.getFirst().replace("/schemas/Move'", "/schemas/AccountMove'") + "\n    AccountMove:\n"
+                + parts.getLast();
+    }
+
+    static Stream<RecordedRelease> exportingReleases() throws IOException {
+        return releases().stream().map(RecordedRelease::new).filter(RecordedRelease::hasExport);
+    }
+
+    @ParameterizedTest
+    @MethodSource("exportingReleases")
+    void theExportOfAReleaseIsImportedWhole(RecordedRelease release) throws Exception {
+        try (var lake = LakeUnderTest.fresh(folder.resolve("data"))) {
+            JsonObject report = lake.load(release.export());
+            assertEquals("done", report.getString("status"), report::encodePrettily);
+            assertEquals(0, report.getLong("rejected"), report::encodePrettily);
+            for (Object file : report.getJsonArray("files")) {
+                assertFalse(((JsonObject) file).getBoolean("partial"), file::toString);
+            }
+            Path again = http.send(
+                            lake.request("/api/export").build(), BodyHandlers.ofFile(folder.resolve("again.zip")))
+                    .body();
+            JsonObject released = readExport(release.export());
+            assertEquals(5, released.size(), released.fieldNames()::toString);
+            List<String> changes = new ArrayList<>();
+            compare("export", released, readExport(again), true, changes);
+            assertEquals(List.of(), changes);
+            RecordedRelease.checkRemovedMessages(URI.create(lake.url()), lake.localKey(), folder);
+        }
+    }
+
+    /** The records and edits of an export, by file. An import does not create the user's own devices. */
+    private static JsonObject readExport(Path export) throws IOException {
+        var contents = new JsonObject();
+        try (var zip = FileSystems.newFileSystem(export)) {
+            for (Path file : files(zip.getPath("/"))) {
+                if (file.toString().matches("/(edits|points|measurements|items).*")) {
+                    List<String> lines = Files.readAllLines(file);
+                    contents.put(
+                            file.toString(),
+                            new JsonArray(lines.subList(1, lines.size() - 1).stream()
+                                    .map(JsonObject::new)
+                                    .filter(line -> !line.getBoolean("own", false))
+                                    .toList()));
+                }
+            }
+        }
+        return contents;
     }
 
     /** A restore links and locks files of the backup, which must not reach the sources. */
@@ -113,7 +171,7 @@ class CompatibilityIT {
     }
 
     /** Fields may be added. With {@code values} everything else must be equal; without, of the same type. */
-    private static void compare(String at, Object released, Object now, boolean values, List<String> changes) {
+    static void compare(String at, Object released, Object now, boolean values, List<String> changes) {
         if (released instanceof JsonObject fields && now instanceof JsonObject current) {
             for (String name : fields.fieldNames()) {
                 if (!current.containsKey(name)) {
@@ -145,7 +203,7 @@ class CompatibilityIT {
         return value instanceof Number ? "number" : value.getClass().getSimpleName();
     }
 
-    private void uploadDeletionAndDeviceKeyStillWork(LakeProgram.ServingLake lake)
+    private void uploadDeletionAndDeviceKeyStillWork(LakeProgram.ServingLake lake, String deviceKey)
             throws IOException, InterruptedException {
         var client = lake.client();
         long fixes = client.summary().getLong("fixes");
@@ -164,7 +222,7 @@ class CompatibilityIT {
         assertEquals(fixes, client.summary().getLong("fixes"));
         assertTrue(get("/api/places").contains("Guest house"));
 
-        send(HttpRequest.newBuilder(url.resolve("/in/" + credentials.getProperty("key")))
+        send(HttpRequest.newBuilder(url.resolve("/in/" + deviceKey))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(
                         "{\"_type\":\"location\",\"lat\":35.34,\"lon\":139.56,\"tst\":1571040060}")));
@@ -172,8 +230,7 @@ class CompatibilityIT {
     }
 
     private String get(String path) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(url.resolve(path))
-                .header("Authorization", "Bearer " + credentials.getProperty("token")));
+        return send(HttpRequest.newBuilder(url.resolve(path)).header("Authorization", "Bearer " + token));
     }
 
     private String send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -25,18 +26,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lake that an old version has filled, after its update to this one. */
 @Tag("integrity")
 class UpgradeIT {
     private static final int OLD_MIGRATIONS = 3;
-    private static final Path LATEST = Path.of("src/test/resources/releases/cc5c1bc4");
+    private static final Path RELEASES = Path.of("src/test/resources/releases");
+    private static final String LINK_EXPIRY = "2200-01-01T00:00:00Z";
     private static final List<String> QUESTIONS = List.of(
             "/api/summary",
             "/api/days",
@@ -138,15 +143,22 @@ class UpgradeIT {
     }
 
     /** Unlike a restore, a start in place backs up the release's schema before it migrates. */
-    @Test
-    void theLatestReleaseIsUpgradedInPlace() throws Exception {
-        Backup recorded = new BackupFolder(LATEST.resolve("backup")).list().getFirst();
+    @ParameterizedTest
+    @ValueSource(strings = {"cc5c1bc4", "0fbe4160"})
+    void aReleaseIsUpgradedInPlace(String name) throws Exception {
+        var release = new RecordedRelease(RELEASES.resolve(name));
+        Backup recorded =
+                new BackupFolder(release.folder().resolve("backup")).list().getFirst();
         old.execute("drop schema public cascade");
         Path restore = PostgresClient.find(recorded.manifest().postgres()).bin().resolve("pg_restore");
         String dump = recorded.folder().resolve("database").toString();
         assertTrue(run(restore.toString(), "--no-owner", "--exit-on-error", "--dbname=" + old.url(), dump));
-        Path data = Files.createDirectory(folder.resolve("latest"));
-        assertTrue(run("cp", "-R", LATEST + "/backup/originals", data + "/uploads"));
+        Path data = Files.createDirectory(folder.resolve(name));
+        assertTrue(run("cp", "-R", release.folder() + "/backup/originals", data + "/uploads"));
+        if (release.hasExport()) {
+            // A link lasts a year at most, by the database's clock.
+            old.execute("update share_link set expires = '" + LINK_EXPIRY + "'");
+        }
 
         try (var lake = LakeUnderTest.over(old, data)) {
             assertEquals(Schema.MIGRATIONS.size(), migrations());
@@ -156,6 +168,15 @@ class UpgradeIT {
             String upload = lake.client.imports().getJsonObject(0).getString("id");
             JsonObject reread = LakeUnderTest.awaitEnd(lake.client, lake.client.reread(upload, false, List.of()));
             assertEquals("done", reread.getString("status"), reread::encodePrettily);
+            if (release.hasExport()) {
+                URI url = URI.create(lake.url());
+                var view = new JsonObject(Files.readString(release.folder().resolve("shared.json")))
+                        .put("expires", LINK_EXPIRY);
+                List<String> changes = new ArrayList<>();
+                CompatibilityIT.compare("view", view, MemberLake.json(200, release.openShareLink(url)), true, changes);
+                assertEquals(List.of(), changes);
+                RecordedRelease.checkRemovedMessages(url, lake.localKey(), folder);
+            }
         }
         List<String> released = recorded.manifest().contents().migrations();
         assertEquals(

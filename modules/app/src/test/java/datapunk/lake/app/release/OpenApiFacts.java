@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** An OpenAPI document as one line for each route, parameter, field, type and enum value. */
@@ -18,7 +19,9 @@ public final class OpenApiFacts {
     private final Set<Object> open = new HashSet<>();
 
     private OpenApiFacts(String yaml) {
-        root = new Yaml().load(yaml);
+        var options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        root = new Yaml(options).load(yaml);
         map(root.get("paths"))
                 .forEach((path, item) -> METHODS.stream()
                         .filter(map(item)::containsKey)
