@@ -9,6 +9,11 @@ registered() { # whether the process with this id was serving and had not begun 
   grep -qsx "pid=$1" "$data"/run/*.properties
 }
 
+restart_failed() { # whether a start after a crash has failed; one that succeeds removes the crashed process's file
+  case "$code" in 0 | 129 | 130 | 143) return 1 ;; esac
+  [ -n "$crashed" ] && registered "$crashed"
+}
+
 reason() { # what the exit code of a crash says
   case "$1" in
     3) echo "it ran out of memory" ;; # -XX:+ExitOnOutOfMemoryError
@@ -38,13 +43,18 @@ serve() { # serve COMMAND…: returns how it ended
   stopped=
   process=
   crashes=
+  crashed=
   trap 'pass_on 129' HUP
   trap 'pass_on 130' INT
   trap 'pass_on 143' TERM
   while :; do
     run_once "$@"
     [ -z "$stopped" ] || return "$stopped"
-    registered "$process" || return "$code"
+    if registered "$process"; then
+      crashed=$process
+    else
+      restart_failed || return "$code"
+    fi
     now=$(date +%s)
     recent=$now
     count=1

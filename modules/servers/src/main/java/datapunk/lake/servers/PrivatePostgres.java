@@ -26,7 +26,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
     public static final String DATABASE = "lake";
 
     private static final String HOST = "127.0.0.1";
-    private static final long READY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final long READY_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final int PORTS_TRIED = 3;
     private static final List<String> SIGNALS = List.of("INT", "QUIT");
 
@@ -265,13 +265,13 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         boolean decided = false;
         try {
             while (!candidate.endedWithin(30)) {
-                try (Connection ignored = connect("postgres")) {
+                try (Connection ignored = connect(port, password, "postgres")) {
                     decided = true;
                     return true;
                 } catch (SQLException e) {
                     if (System.nanoTime() > deadline) {
                         throw new ServerException(
-                                "PostgreSQL did not accept connections within two minutes: " + e.getMessage(), e);
+                                "PostgreSQL did not accept connections within ten minutes: " + e.getMessage(), e);
                     }
                 }
             }
@@ -323,15 +323,21 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         }
     }
 
+    /** Connects during the start, when a busy machine may take long to respond. */
     private Connection connect(String database) throws SQLException {
-        return connect(port, password, database);
+        return connect(port, password, database, TimeUnit.NANOSECONDS.toSeconds(READY_WITHIN_NANOS));
     }
 
     static Connection connect(int port, String password, String database) throws SQLException {
+        return connect(port, password, database, 5);
+    }
+
+    private static Connection connect(int port, String password, String database, long seconds) throws SQLException {
         var properties = new Properties();
         properties.setProperty("user", USER);
         properties.setProperty("password", password);
-        properties.setProperty("connectTimeout", "5");
+        properties.setProperty("connectTimeout", Long.toString(seconds));
+        properties.setProperty("sslResponseTimeout", Long.toString(seconds * 1000));
         return DriverManager.getConnection("jdbc:postgresql://" + HOST + ":" + port + "/" + database, properties);
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PrivateRedis implements AutoCloseable, SharedServer.SupervisedServer {
     private static final String HOST = "127.0.0.1";
-    private static final long READY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final long READY_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final List<String> SIGNALS = List.of("TERM", "KILL");
 
     private final FolderLock folderLock;

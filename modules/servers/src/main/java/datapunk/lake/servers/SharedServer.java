@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedServer implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(SharedServer.class.getName());
-    private static final long READY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(130);
+    private static final long READY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(610);
     private static final long LAST_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MILLIS = 50;
     private static final long TAKE_OVER_MILLIS = 500;

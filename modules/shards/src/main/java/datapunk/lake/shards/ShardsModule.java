@@ -21,9 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Makes a lake one of several shards. A standalone lake only polls one row, and contacts nothing. */
 public final class ShardsModule implements LakeModule {
-    /** All modules open their first connections at once, so the first read can time out on a busy machine. */
-    private static final int ATTEMPTS = 6;
-
     private final Vertx vertx;
     private final Bus bus;
     private final Optional<TrustOptions> trust;
@@ -57,7 +54,8 @@ public final class ShardsModule implements LakeModule {
         var checks = new ShardChecks(bus, states, client, version);
         var virtualThreads = new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD);
         var peers = new PeerVerticle(bus, states, client, checks);
-        return load(states, ATTEMPTS)
+        return bus.startup()
+                .retry(states::refresh)
                 .compose(_ -> vertx.deployVerticle(peers))
                 .onSuccess(deployments::add)
                 .compose(_ ->
@@ -65,12 +63,6 @@ public final class ShardsModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(_ -> vertx.deployVerticle(new DirectoryVerticle(bus, states, client, checks), virtualThreads))
                 .onSuccess(deployments::add);
-    }
-
-    private static Future<Void> load(StateStore states, int attempts) {
-        return states.refresh()
-                .<Void>mapEmpty()
-                .recover(error -> attempts > 1 ? load(states, attempts - 1) : Future.failedFuture(error));
     }
 
     @Override

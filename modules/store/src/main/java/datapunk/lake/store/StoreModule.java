@@ -37,6 +37,7 @@ import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The store: everything the lake keeps in PostgreSQL. */
@@ -102,13 +103,8 @@ public final class StoreModule implements LakeModule {
         var changes = new ChangeLogVerticle(bus, new ChangeLog(changeLogPool), subscriber);
         var journals =
                 new JournalWriter(vertx, database.writers(JournalWriter.THREADS), config.hints(), changes::publish);
-        return vertx.executeBlocking(
-                        () -> {
-                            Schema.prepare(unchecked);
-                            return database;
-                        },
-                        false)
-                .recover(error -> Future.failedFuture(database.explain(error)))
+        return bus.startup()
+                .retry(this::prepareSchema)
                 .compose(done -> vertx.deployVerticle(new StoreVerticle(
                         bus, throttle, new StoreVerticle.Pools(pool, config.pool(), queryPool, prefetchPool, writes))))
                 .onSuccess(deployments::add)
@@ -143,6 +139,12 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(
                         bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))
                 .onSuccess(deployments::add);
+    }
+
+    private Future<Integer> prepareSchema() {
+        return vertx.executeBlocking(() -> Schema.prepare(unchecked), false)
+                .map(Objects::requireNonNull)
+                .recover(error -> Future.failedFuture(database.explain(error)));
     }
 
     private Future<String> deploy(VerticleBase verticle) {

@@ -3,6 +3,7 @@ package datapunk.lake.app.run;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.StartupWindow;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
@@ -13,7 +14,6 @@ import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
@@ -21,7 +21,6 @@ import java.util.logging.Logger;
 final class OwnerAccount {
     private static final Logger LOG = Logger.getLogger(OwnerAccount.class.getName());
     private static final int ATTEMPTS = 6;
-    private static final Set<String> TEMPORARY_FAULTS = Set.of("database-away", "database-busy", "timeout");
 
     private OwnerAccount() {}
 
@@ -31,14 +30,16 @@ final class OwnerAccount {
      * @return its access token, if this call created it
      */
     static Optional<String> createIfAbsent(Bus bus) {
-        var accounts = retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()));
+        var accounts = retry(bus, () -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()));
         if (!accounts.accounts().isEmpty()) {
             return Optional.empty();
         }
         String token = AccessTokens.create();
         try {
-            retry(() ->
-                    bus.ask(StoreApi.CREATE_ACCOUNT, new StoreApi.CreateAccount("owner", AccessTokens.hash(token))));
+            retry(
+                    bus,
+                    () -> bus.ask(
+                            StoreApi.CREATE_ACCOUNT, new StoreApi.CreateAccount("owner", AccessTokens.hash(token))));
             return Optional.of(token);
         } catch (FaultException e) {
             if (e.fault().code().equals("name-taken")) {
@@ -51,14 +52,14 @@ final class OwnerAccount {
 
     /** Fails if the lake has members, here or on other shards, who could act as the owner of an open lake. */
     static void requireNoMembers(Bus bus) {
-        if (retry(() -> bus.ask(ShardsApi.PEERS, new ShardsApi.ReadPeers(false)))
+        if (retry(bus, () -> bus.ask(ShardsApi.PEERS, new ShardsApi.ReadPeers(false)))
                 .isSharded()) {
             throw Fault.user(
                             "lake-has-members",
                             "This lake is a shard, so it cannot be open. Start it without --open, lake.open and LAKE_OPEN.")
                     .exception();
         }
-        if (retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
+        if (retry(bus, () -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
                         .accounts()
                         .size()
                 > 1) {
@@ -72,7 +73,7 @@ final class OwnerAccount {
 
     private static boolean isValid(Bus bus, String token) {
         try {
-            retry(() -> bus.ask(StoreApi.FIND_ACCOUNT, new StoreApi.FindAccount(AccessTokens.hash(token))));
+            retry(bus, () -> bus.ask(StoreApi.FIND_ACCOUNT, new StoreApi.FindAccount(AccessTokens.hash(token))));
             return true;
         } catch (FaultException e) {
             if (e.fault().code().equals("token-unknown")) {
@@ -86,7 +87,7 @@ final class OwnerAccount {
     static String renewToken(Bus bus) {
         String token = AccessTokens.create();
         var renewal = new StoreApi.RenewToken(owner(bus), AccessTokens.hash(token));
-        retry(() -> bus.ask(StoreApi.RENEW_TOKEN, renewal));
+        retry(bus, () -> bus.ask(StoreApi.RENEW_TOKEN, renewal));
         record(bus, AuditAction.TOKEN_RENEWED);
         return token;
     }
@@ -94,7 +95,7 @@ final class OwnerAccount {
     /** Makes a code that signs one browser in. */
     static String createCode(Bus bus, Duration validity) {
         Owner owner = owner(bus);
-        return retry(() -> {
+        return retry(bus, () -> {
             String code = AccessTokens.createCode();
             return bus.ask(SessionApi.CREATE_CODE, new SessionApi.CreateCode(owner, AccessTokens.hash(code), validity))
                     .onSuccess(_ -> record(bus, AuditAction.SIGN_IN_LINK_CREATED))
@@ -107,7 +108,7 @@ final class OwnerAccount {
     }
 
     private static Owner owner(Bus bus) {
-        return retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
+        return retry(bus, () -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
                 .accounts()
                 .getFirst()
                 .owner();
@@ -115,15 +116,15 @@ final class OwnerAccount {
 
     /**
      * All modules open their first connections at once, so on a busy machine a request can time out although the
-     * database is healthy. Such a request may still take effect.
+     * database is healthy. Such a request may still take effect. Outside the start-up window, the attempts are limited.
      */
-    private static <T> T retry(Supplier<Future<T>> request) {
+    private static <T> T retry(Bus bus, Supplier<Future<T>> request) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Futures.await(request.get());
+                return Futures.awaitStart(bus.startup().retry(request));
             } catch (FaultException e) {
                 String code = e.fault().code();
-                if (attempt == ATTEMPTS || !TEMPORARY_FAULTS.contains(code)) {
+                if (attempt == ATTEMPTS || !StartupWindow.isTemporary(e)) {
                     throw e;
                 }
                 LOG.info(() -> "event=startup-request-retried code=" + code);

@@ -129,8 +129,7 @@ public final class RunningLake implements AutoCloseable {
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
             modules.add(monitors.alerts(DataFolderId.of(config.data())));
-            startModules(modules, config.open(), bus, closeables, steps);
-            Optional<String> token = OwnerAccount.createIfAbsent(bus);
+            Optional<String> token = startModules(modules, config.open(), bus, closeables, steps);
             RunningProcess.forgetDead(config.data());
             RunningProcess runningProcess = describe(webConfig, web, certified, first.isEmpty());
             web.announce(() -> runningProcess.forPhones(config.live().mqtt().broker()));
@@ -230,19 +229,26 @@ public final class RunningLake implements AutoCloseable {
                 BackupConfig.of(config.backupTarget(), config.backup().keep(), DataFolderId.created(lake.data())));
     }
 
-    private static void startModules(
+    /** Returns the owner's access token if this start has created the account. */
+    private static Optional<String> startModules(
             List<LakeModule> modules, boolean open, Bus bus, Deque<AutoCloseable> closeables, StepPrinter steps) {
         String names = String.join(", ", modules.stream().map(LakeModule::name).toList());
-        steps.run("modules " + names, () -> {
-            for (LakeModule module : modules) {
-                if (open && module instanceof WebModule) {
-                    OwnerAccount.requireNoMembers(bus);
+        bus.startup().open();
+        try {
+            steps.run("modules " + names, () -> {
+                for (LakeModule module : modules) {
+                    if (open && module instanceof WebModule) {
+                        OwnerAccount.requireNoMembers(bus);
+                    }
+                    Futures.awaitStart(module.start());
+                    closeables.push(() -> Futures.await(module.stop()));
                 }
-                Futures.await(module.start());
-                closeables.push(() -> Futures.await(module.stop()));
-            }
-            return modules.size();
-        });
+                return modules.size();
+            });
+            return OwnerAccount.createIfAbsent(bus);
+        } finally {
+            bus.startup().close();
+        }
     }
 
     /** The configuration of the cache; invalid settings are reported and ignored. */

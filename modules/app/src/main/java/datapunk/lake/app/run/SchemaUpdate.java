@@ -6,6 +6,7 @@ import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.StartupWindow;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.servers.ServerException;
@@ -14,13 +15,36 @@ import datapunk.lake.store.schema.Schema;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** Brings the database to the schema of this version. If it holds data of an earlier one, it is backed up first. */
 final class SchemaUpdate {
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+
     private SchemaUpdate() {}
 
     /** @throws BackupException when the backup cannot be made; then nothing has changed */
     static void run(LakeConfig config, BackedUpLake lake, StepPrinter steps) {
+        long deadline = System.nanoTime() + StartupWindow.LIMIT.toNanos();
+        while (true) {
+            try {
+                update(config, lake, steps);
+                return;
+            } catch (FaultException e) {
+                // The managed server has just responded, whereas an external address may be wrong.
+                if (config.databaseUrl().isPresent()
+                        || !StartupWindow.isTemporary(e)
+                        || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                steps.print("  waiting for the database …");
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
+        }
+    }
+
+    private static void update(LakeConfig config, BackedUpLake lake, StepPrinter steps) {
         var database = new Database(lake.database());
         Schema.prepare(database, () -> {
             if (config.backup().beforeUpdate() && needsBackup(database, config.backupTarget())) {

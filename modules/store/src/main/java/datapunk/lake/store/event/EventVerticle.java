@@ -47,7 +47,7 @@ public final class EventVerticle extends VerticleBase {
         bus.answer(WebhookApi.NOTE_TEST, webhooks::noteTest);
         bus.answer(WebhookApi.CLAIM, webhooks::claim);
         bus.answer(WebhookApi.ADVANCE, webhooks::advance);
-        return log.ends().onSuccess(ends -> {
+        return bus.startup().retry(log::ends).onSuccess(ends -> {
             ends.forEach(end -> published.put(end.owner(), end.id()));
             PollTimer.start(vertx, bus, LOOK_MILLIS, this::look);
             bus.subscribe(StoreApi.CHANGED, _ -> {
