@@ -67,6 +67,8 @@ final class HeavyBench implements Callable<Integer> {
                 ServerBench.say("building the lake in " + folder);
                 lake.fill(life);
                 lake.restart(); // The import must not count towards the peak memory.
+            } else {
+                lake.awaitDerived();
             }
             sweep(lake, life);
             return 0;

@@ -44,14 +44,14 @@ public final class HeavyLake implements AutoCloseable {
         if (!"done".equals(report.getString("status"))) {
             throw new IOException("The import failed: " + report.encode());
         }
-        awaitDerived();
         Files.writeString(folder.resolve("share.txt"), Double.toString(life.share()));
+        awaitDerived();
     }
 
     /** Waits until the timeline and all indexes are up to date. */
     public void awaitDerived() throws IOException, InterruptedException {
-        new SearchClient(process).awaitWords(1);
         process.awaitDerived(process.key());
+        new SearchClient(process).awaitWords(1);
     }
 
     /** Returns the current process. */
