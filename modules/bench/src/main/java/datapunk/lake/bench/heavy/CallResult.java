@@ -1,5 +1,6 @@
 package datapunk.lake.bench.heavy;
 
+
 /**
  * The response to one call.
  *

@@ -35,6 +35,10 @@ record ReadCall(ReadOperation operation, Map<String, Object> values) {
         return call;
     }
 
+    boolean sets(String parameter) {
+        return values.containsKey(parameter);
+    }
+
     boolean acceptsPeriod() {
         return operation.accepts("from") || operation.accepts("start");
     }
@@ -79,7 +83,7 @@ record ReadCall(ReadOperation operation, Map<String, Object> values) {
             return with("zone", "Etc/GMT-" + number);
         }
         // A period would leave out the kinds that have no time.
-        if (operation.accepts("from") && !values.containsKey("kind")) {
+        if (operation.accepts("from") && !sets("kind")) {
             LocalDate end =
                     LocalDate.parse(values.getOrDefault("to", HeavyLife.END).toString());
             return with("to", end.minusDays(number).toString());

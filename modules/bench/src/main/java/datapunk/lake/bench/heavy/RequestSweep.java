@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public final class RequestSweep {
     private static final int AT_ONCE = 8;
     private static final int LARGE_BYTES = 1_000_000;
-    private static final int SIZEABLE_BYTES = 200_000;
+    private static final int SIZEABLE_BYTES = 400_000;
 
     /** The schemas do not give the longest period, so these numbers of days are tried until one is accepted. */
     private static final List<Integer> LONGEST_PERIODS = List.of(3_653, 366, 365, 92, 32, 31, 14);
@@ -30,7 +30,7 @@ public final class RequestSweep {
      *
      * @param only selects the operations in whose name it is found
      * @param pagingLimit the time for one walk through a list
-     * @param isBrief whether to vary only the largest call of a paged list, and repeat only calls with sizeable results
+     * @param isBrief whether to vary only the kind and format of paged lists, and repeat only sizeable results
      */
     public record Scope(Pattern only, Duration pagingLimit, boolean isBrief) {}
 
@@ -86,36 +86,39 @@ public final class RequestSweep {
         }
     }
 
-    /** Every variant is called alone. Eight at once are the base call, the largest variant and each large kind. */
+    /** Sends a call and each of its variants alone. The heaviest are then sent eight at once, and paged through. */
     private List<CallResult> callVariants(ReadCall base, boolean isLargest) throws IOException, InterruptedException {
+        boolean hasNext = base.operation().hasNext();
         List<CallResult> results = new ArrayList<>(List.of(callAlone(base, isLargest)));
-        if (!scope.isBrief() || base.operation().hasNext()) {
-            for (ReadCall variant : base.listVariants()) {
+        for (ReadCall variant : base.listVariants()) {
+            if (!scope.isBrief() || (hasNext && (variant.sets("kind") || variant.sets("format")))) {
                 results.add(callAlone(variant, isLargest));
             }
         }
-        CallResult first = results.getFirst();
-        CallResult largest = Collections.max(results, Comparator.comparingLong(CallResult::bytes));
-        for (CallResult result : results.stream().filter(CallResult::isSuccess).toList()) {
+        for (CallResult result : selectHeaviest(results)) {
             ReadCall call = result.call();
-            boolean isLarge = result.bytes() >= LARGE_BYTES
-                    && (result.equals(largest) || call.values().containsKey("kind"));
-            boolean isChosen = result.equals(first) || isLarge;
-            if (isChosen && (!scope.isBrief() || result.bytes() >= SIZEABLE_BYTES)) {
-                report.addCalls(
-                        client.sendTogether(IntStream.rangeClosed(1, AT_ONCE)
-                                .mapToObj(call::vary)
-                                .toList()),
-                        isLargest);
+            if (!scope.isBrief() || result.bytes() >= SIZEABLE_BYTES) {
+                List<ReadCall> calls =
+                        IntStream.rangeClosed(1, AT_ONCE).mapToObj(call::vary).toList();
+                report.addCalls(client.sendTogether(calls), isLargest);
             }
-            if (isChosen
-                    && isLargest
-                    && call.operation().hasNext()
-                    && !call.values().containsKey("format")) {
+            if (isLargest && hasNext && !call.sets("format")) {
                 new PagingCheck(client, scope.pagingLimit()).check(call, report);
             }
         }
         return results;
+    }
+
+    /** Selects the base call, each large kind and the largest variant. A file format is heaviest without a limit. */
+    private static List<CallResult> selectHeaviest(List<CallResult> results) {
+        CallResult largest = Collections.max(results, Comparator.comparingLong(CallResult::bytes));
+        return results.stream()
+                .filter(result -> result.isSuccess()
+                        && !(result.call().sets("format") && result.call().sets("limit")))
+                .filter(result -> result.equals(results.getFirst())
+                        || (result.bytes() >= LARGE_BYTES
+                                && (result.equals(largest) || result.call().sets("kind"))))
+                .toList();
     }
 
     /** A call without a period covers all time, so a period is added only where the operation demands one. */

@@ -32,10 +32,10 @@ class RequestSweepIT {
 
     @Test
     void everyOperationRespondsAndPagingGivesEachRowOnce(@TempDir Path folder) throws Exception {
-        var life = new HeavyLife(0.002);
-        var report = new SweepReport(System.out::println);
+        var life = new HeavyLife(0.001);
+        var report = new SweepReport(_ -> {});
         Map<String, String> settings =
-                Map.of("LAKE_DATABASE_URL", TestServers.database().url(), "LAKE_RESULTS_BYTES", "4m");
+                Map.of("LAKE_DATABASE_URL", TestServers.database().url(), "LAKE_RESULTS_BYTES", "2m");
         try (var lake = new HeavyLake(JAR, FLAGS, folder, settings)) {
             lake.fill(life);
             RequestSweep.run(lake, life, new RequestSweep.Scope(Pattern.compile(""), Duration.ofDays(1), true), report);
