@@ -39,6 +39,10 @@ public final class ItemScan {
 
     private static final int PLACE = 13;
 
+    /** Passed on one by one, because PostgreSQL reads the long texts of every candidate to form a whole row. */
+    private static final String COLUMNS =
+            "i.id, i.stream, i.t_end, i.parent, i.geom, i.title, i.body, i.people, i.links, i.media, i.attributes";
+
     private static final long EARLIEST = -200_000_000_000_000L;
     private static final long LATEST = 253_402_300_799_999L;
     private static final UUID FIRST_ID = new UUID(0, 0);
@@ -118,14 +122,9 @@ public final class ItemScan {
         String order = newest ? "desc" : "asc";
         String timeless = newest ? "-infinity" : "infinity";
         String keys = Sql.of(ItemScan.class, wanted.ewkb() == null ? "items_by_time" : "items_by_area")
-                .formatted("", order, newest ? "<" : ">", timeless);
+                .formatted(COLUMNS, order, newest ? "<" : ">", timeless);
         String sql = Sql.of(ItemScan.class, "items")
-                .formatted(
-                        keys,
-                        order,
-                        newest ? "<" : ">",
-                        wanted.brief() ? "left((k.item).body, 600)" : "(k.item).body",
-                        timeless);
+                .formatted(keys, order, newest ? "<" : ">", wanted.brief() ? "left(k.body, 600)" : "k.body", timeless);
         // Null after an item without time: the driver sends the largest time as a finite one.
         OffsetDateTime start =
                 after.isPresent() ? after.get().start() : newest ? OffsetDateTime.MAX : OffsetDateTime.MIN;

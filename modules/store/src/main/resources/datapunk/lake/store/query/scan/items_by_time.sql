@@ -1,11 +1,11 @@
 -- Items of a period: those that start in it …
-select i.item, i.start
+select %1$s, i.t as start
 from stream s
 cross join lateral (
-    select i.item, i.t as start
+    select i.*
     from (
         -- of several payloads under one key, the first in this order is shown
-        select i as item, i.t, i.id, (lag(i.t) over w, lag(i.id) over w) is distinct from (i.t, i.id) as shown
+        select i.*, (lag(i.t) over w, lag(i.id) over w) is distinct from (i.t, i.id) as shown
         from item i
         where i.shard_key = $1 and i.stream = s.id and i.t >= $2::timestamptz and i.t < $3::timestamptz
           and i.t %3$s= $6::timestamptz and (i.t, i.id) %3$s ($6::timestamptz, $7::uuid)
@@ -19,7 +19,7 @@ where s.shard_key = $1 and s.kind <> 'fix' and ($5::text[] = '{}' or s.kind = an
 union all
 -- … those that have begun before and not ended: nearly all within a day before, the few others have an index of their
 -- own; and those whose time can change …
-select i.item, coalesce((i.item).t_start, (i.item).t)
+select %1$s, coalesce(i.t_start, i.t)
 from (select i.stream, i.t, i.id
       from stream s
       join item i on i.shard_key = $1 and i.stream = s.id and i.t >= $2::timestamptz - interval '24 hours'
@@ -38,19 +38,19 @@ from (select i.stream, i.t, i.id
             where i.shard_key = $1 and i.t_start >= $2::timestamptz - interval '24 hours'
               and i.t_start < $3::timestamptz) i
       join stream s on s.shard_key = $1 and s.id = i.stream and ($5::text[] = '{}' or s.kind = any ($5::text[]))) k
-cross join lateral (select i as item from item_shown($1, k.stream, k.t, k.id) i) i
-where coalesce((i.item).t_start, (i.item).t) < $3::timestamptz
-  and (coalesce((i.item).t_start, (i.item).t) >= $2::timestamptz or (i.item).t_end > $2::timestamptz)
+cross join lateral item_shown($1, k.stream, k.t, k.id) i
+where coalesce(i.t_start, i.t) < $3::timestamptz
+  and (coalesce(i.t_start, i.t) >= $2::timestamptz or i.t_end > $2::timestamptz)
 union all
 -- … and, for all time, those that have none.
-select i.item, '%4$s'::timestamptz
+select %1$s, '%4$s'::timestamptz
 from stream s
 cross join lateral (
-    select distinct on (i.id) i as item
+    select distinct on (i.id) i.*
     from item i
-    where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity'
+    where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity' and ($6::timestamptz is not null or i.id %3$s $7::uuid)
     order by i.id %2$s, i.t_start desc nulls last,
              case when count(*) over (partition by i.id) > 1 then card_revision(i.attributes ->> 'REV') end desc nulls last,
              i.stated desc, i.payload desc
 ) i
-where s.shard_key = $1 and $4::boolean and ($5::text[] = '{}' or s.kind = any ($5::text[])) and (i.item).t_start is null
+where s.shard_key = $1 and $4::boolean and ($5::text[] = '{}' or s.kind = any ($5::text[])) and i.t_start is null
