@@ -38,8 +38,8 @@ public final class Reservation {
         return RUNNING.isBound() ? Optional.of(RUNNING.get()) : Optional.empty();
     }
 
-    /** A reservation with a budget of its own, for background work that shares code with queries. */
-    public static Reservation forBackgroundWork() {
+    /** A reservation with a budget of its own, for background work and for memory that is counted elsewhere. */
+    public static Reservation createSeparate() {
         return new Reservation(ResultMemory.withDefaults(), RequestScope.NONE, 0);
     }
 

@@ -1,7 +1,11 @@
 package datapunk.lake.bus;
 
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
@@ -91,7 +98,7 @@ public final class ResultMemory {
                 isKept = !scope.equals(RequestScope.NONE);
                 scope.onClose(reservation::close);
                 return result;
-            } catch (RuntimeException e) {
+            } catch (FaultException e) {
                 if (reservation.refusedBytes() == 0) {
                     throw e;
                 }
@@ -106,6 +113,15 @@ public final class ResultMemory {
         }
     }
 
+    /** The same on a new virtual thread. The future completes on the caller's context, if it has one. */
+    public <T> Future<T> submit(Owner owner, RequestScope scope, Function<Reservation, T> query) {
+        var result = CompletableFuture.supplyAsync(
+                () -> run(owner, scope, query), TraceSpan.propagating(Thread::startVirtualThread));
+        Context context = Vertx.currentContext();
+        return (context == null ? Future.fromCompletionStage(result) : Future.fromCompletionStage(result, context))
+                .recover(error -> Future.failedFuture(error instanceof CompletionException ? error.getCause() : error));
+    }
+
     /** Takes over a result and the scope that holds its memory, for a reader that may be slow. */
     public UnreadBody hold(Body body, RequestScope scope) {
         return UnreadBody.start(body, scope, spool);
@@ -118,7 +134,7 @@ public final class ResultMemory {
         }
         try {
             return scope.await(waiter.granted().future(), Duration.ofNanos(waiter.deadline() - System.nanoTime()));
-        } catch (Exception e) {
+        } catch (TimeoutException | FaultException e) {
             withdraw(waiter);
             throw (scope.isClosed() ? RequestScope.CANCELLED : BUSY).exception();
         }

@@ -1,7 +1,5 @@
 package datapunk.lake.mail;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.BodyWriter;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.RequestScope;
@@ -25,10 +23,7 @@ import datapunk.lake.pg.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.sqlclient.Pool;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -43,12 +38,10 @@ final class MailVerticle extends VerticleBase {
     private static final int CHAT_CONNECTIONS = 2;
 
     private static final int PARSERS = 2;
-    private static final JsonFactory JSON = new JsonFactory();
 
     private final Bus bus;
     private final Database database;
     private final Secrets secrets;
-    private final Tasks requests = new Tasks(Executors.newVirtualThreadPerTaskExecutor());
     private final Tasks parsers = new Tasks(Executors.newFixedThreadPool(
             PARSERS, Thread.ofPlatform().name("mail-parser-", 0).daemon().factory()));
 
@@ -123,26 +116,16 @@ final class MailVerticle extends VerticleBase {
     }
 
     private Future<MailApi.Json> json(Owner owner, Supplier<JsonObject> query) {
-        return withinBudget(owner, memory -> {
-            var body = new BodyWriter(memory);
-            try (JsonGenerator out = JSON.createGenerator(body)) {
-                JacksonCodec.encodeJson(query.get(), out);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            return new MailApi.Json(body.toBody());
-        });
+        return withinBudget(owner, memory -> new MailApi.Json(BodyWriter.encode(memory, query.get())));
     }
 
     private <T> Future<T> withinBudget(Owner owner, Function<Reservation, T> query) {
-        RequestScope scope = RequestScope.current();
-        return requests.run(() -> bus.results().run(owner, scope, query));
+        return bus.results().submit(owner, RequestScope.current(), query);
     }
 
     @Override
     public Future<?> stop() {
         stopIndex.run();
-        requests.executor().shutdown();
         parsers.executor().shutdown();
         return database.close();
     }

@@ -41,19 +41,19 @@ public record Queries(Runner runner, Class<?> beside, Function<Throwable, ? exte
     /** Reads from a pool for the query that the calling thread runs within the result budget. Its calls block. */
     public static Queries withinBudget(Pool pool, Class<?> beside) {
         return new Queries(
-                (sql, values) -> {
-                    Reservation memory = Reservation.current().orElseThrow();
-                    try (var connection = ReadConnection.borrow(pool, memory)) {
-                        ReadConnection.Rows started = connection.start(sql, values, Long.MAX_VALUE);
-                        List<Row> rows = started.get();
-                        // The values that are made from the rows share their texts, but add objects of their own.
-                        memory.add(started.bytes() / 2);
-                        return Future.succeededFuture(rows);
-                    } catch (Exception e) {
-                        return Future.failedFuture(e);
-                    }
-                },
+                (sql, values) -> Future.<List<Row>>future(rows -> rows.complete(readWithinBudget(pool, sql, values))),
                 beside);
+    }
+
+    private static List<Row> readWithinBudget(Pool pool, String sql, Tuple values) {
+        Reservation memory = Reservation.current().orElseThrow();
+        try (var connection = ReadConnection.borrow(pool, memory)) {
+            ReadConnection.Rows started = connection.start(sql, values, Long.MAX_VALUE);
+            List<Row> rows = started.get();
+            // The values that are made from the rows share their texts, but add objects of their own.
+            memory.add(started.bytes() / 2);
+            return rows;
+        }
     }
 
     /** The rows of a statement, each made into a value. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
@@ -89,10 +90,20 @@ public final class ReadConnection implements AutoCloseable {
     public Rows start(String sql, Tuple values, long enoughBytes) {
         reservation.remove(Objects.requireNonNullElse(bytesByStatement.remove(sql), 0L));
         var rows = new Rows(sql, enoughBytes);
+        return execute(rows, values, rows::keep);
+    }
+
+    /** Runs a statement without keeping its rows. The visitor runs on an event loop, and reserves what it keeps. */
+    public void visit(String sql, Tuple values, Consumer<Row> visitor) {
+        var _ = execute(new Rows(sql, Long.MAX_VALUE), values, visitor).get();
+    }
+
+    private Rows execute(Rows rows, Tuple values, Consumer<Row> visitor) {
         unread.add(rows);
         last = connection
-                .preparedQuery(sql)
-                .collecting(Collector.<Row, Rows>of(() -> rows, Rows::add, (first, _) -> first))
+                .preparedQuery(rows.sql)
+                .collecting(Collector.<Row, Rows>of(
+                        () -> rows, (all, row) -> all.receive(row, visitor), (first, _) -> first))
                 .execute(values)
                 .andThen((_, error) -> rows.end(error))
                 .mapEmpty();
@@ -113,14 +124,18 @@ public final class ReadConnection implements AutoCloseable {
             this.enoughBytes = enoughBytes;
         }
 
-        private synchronized void add(Row row) {
+        private synchronized void keep(Row row) {
+            long size = RowSize.estimate(row);
+            reservation.add(size);
+            bytes += size;
+            rows.add(row);
+        }
+
+        private synchronized void receive(Row row, Consumer<Row> visitor) {
             isTruncated |= bytes > enoughBytes;
             if (!isTruncated) {
                 try {
-                    long size = RowSize.estimate(row);
-                    reservation.add(size);
-                    bytes += size;
-                    rows.add(row);
+                    visitor.accept(row);
                 } catch (FaultException e) {
                     end(e);
                 }

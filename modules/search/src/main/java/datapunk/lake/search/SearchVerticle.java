@@ -3,6 +3,7 @@ package datapunk.lake.search;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
@@ -88,7 +89,11 @@ final class SearchVerticle extends VerticleBase {
 
     private Future<SearchResults> search(SearchRequest request) {
         Requests.check(request);
+        RequestScope scope = RequestScope.current();
         return submit(request.owner(), account -> {
+            if (scope.isClosed()) {
+                throw RequestScope.CANCELLED.exception();
+            }
             try (IndexSnapshot snapshot = account.index().forSearch()) {
                 return new Search(request, snapshot).run(account.vectors(), accounts.embedder());
             }

@@ -84,7 +84,7 @@ final class StoreVerticle extends VerticleBase {
     public Future<?> start() {
         var tileHandler = new QuestionHandler(pool, bus.results());
         var queryHandler = new QuestionHandler(queryPool, bus.results());
-        var ledgers = new Ledgers(pool);
+        var ledgers = new Ledgers(pool, bus.results());
         var prefetchHandler = new QuestionHandler(prefetchPool, bus.results());
         bus.answer(StoreApi.ANSWER, question -> {
             var handler = question.region() == QuestionRegion.TILES ? tileHandler : queryHandler;

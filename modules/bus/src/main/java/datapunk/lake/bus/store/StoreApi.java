@@ -57,10 +57,11 @@ public final class StoreApi {
     public static final Call<TakeBack, Done> TAKE_BACK = new Call<>("store.correction.remove", Duration.ofMinutes(2));
 
     /** The imports of an owner, newest first. */
-    public static final Call<ListImports, Imports> LIST_IMPORTS = new Call<>("store.imports.list", SHORT);
+    public static final Call<ListImports, Imports> LIST_IMPORTS =
+            new Call<>("store.imports.list", Duration.ofSeconds(30));
 
     /** The ledger of one import; fault {@code import-unknown}. */
-    public static final Call<ReadImport, Ledger> READ_IMPORT = new Call<>("store.import.read", SHORT);
+    public static final Call<ReadImport, Ledger> READ_IMPORT = new Call<>("store.import.read", Duration.ofSeconds(30));
 
     /** A page of rejected records. */
     public static final Call<ReadRejects, Rejects> READ_REJECTS = new Call<>("store.rejects.read", SHORT);

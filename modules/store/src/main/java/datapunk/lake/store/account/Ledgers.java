@@ -1,6 +1,9 @@
 package datapunk.lake.store.account;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.Reservation;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.Fewer;
@@ -13,7 +16,9 @@ import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
@@ -26,6 +31,7 @@ import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,21 +47,30 @@ import org.jspecify.annotations.Nullable;
 public final class Ledgers {
     private static final int MAX_REJECTS = 1_000;
 
+    /** The memory of a file's line beside its texts: as an object, and as JSON in the response. */
+    private static final int BYTES_PER_LINE = 650;
+
+    private static final Fault TOO_MANY = Fault.user(
+            Reservation.TOO_LARGE.code(),
+            "There are too many imported files for one response. Raise LAKE_HEAP (or -Xmx).");
+
     private final Pool pool;
+    private final ResultMemory memory;
 
     /** Ledgers in this database. */
-    public Ledgers(Pool pool) {
+    public Ledgers(Pool pool, ResultMemory memory) {
+        this.memory = memory;
         this.pool = pool;
     }
 
     /** All imports of an owner, newest first. */
     public Future<Imports> list(ListImports question) {
-        return ledgers(question.owner().shard(), null).map(Imports::new);
+        return ledgers(question.owner(), null).map(Imports::new);
     }
 
     /** One import; fault {@code import-unknown}. */
     public Future<Ledger> read(ReadImport question) {
-        return ledgers(question.owner().shard(), question.id())
+        return ledgers(question.owner(), question.id())
                 .compose(found -> found.isEmpty() ? unknown() : Future.succeededFuture(found.getFirst()));
     }
 
@@ -96,28 +111,35 @@ public final class Ledgers {
                 .exception());
     }
 
-    private Future<List<Ledger>> ledgers(int shard, @Nullable UUID id) {
-        return run("ledgers", shard, id).map(rows -> {
-            var ledgers = new ArrayList<Ledger>();
-            var lines = new ArrayList<FileLine>();
-            @Nullable Row head = null;
-            for (Row row : rows) {
-                if (head == null) {
-                    head = row;
-                } else if (!head.getUUID(0).equals(row.getUUID(0))) {
-                    ledgers.add(ledger(head, lines));
-                    lines.clear();
-                    head = row;
-                }
+    private Future<List<Ledger>> ledgers(Owner owner, @Nullable UUID id) {
+        return memory.submit(
+                        owner, RequestScope.current(), reserved -> readLedgers(reserved, Tuple.of(owner.shard(), id)))
+                .recover(e -> Future.failedFuture(SqlFaults.of(e)));
+    }
+
+    private List<Ledger> readLedgers(Reservation reserved, Tuple values) {
+        record Import(Row head, List<FileLine> lines) {}
+        Map<UUID, Import> imports = new LinkedHashMap<>();
+        reserved.refuseWith(TOO_MANY);
+        try (var connection = ReadConnection.borrow(pool, reserved)) {
+            connection.visit(Sql.of(Ledgers.class, "ledgers"), values, row -> {
+                Import one = imports.computeIfAbsent(row.getUUID(0), _ -> {
+                    reserved.add(4 * BYTES_PER_LINE);
+                    return new Import(row, new ArrayList<>());
+                });
                 if (row.getInteger(6) != null) {
-                    lines.add(line(row));
+                    FileLine line = line(row);
+                    reserved.add(BYTES_PER_LINE
+                            + 2L
+                                    * (line.path().length()
+                                            + line.message().orElse("").length()));
+                    one.lines().add(line);
                 }
-            }
-            if (head != null) {
-                ledgers.add(ledger(head, lines));
-            }
-            return ledgers;
-        });
+            });
+        }
+        return imports.values().stream()
+                .map(one -> ledger(one.head(), one.lines()))
+                .toList();
     }
 
     private static Ledger ledger(Row row, List<FileLine> lines) {

@@ -8,7 +8,6 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
-import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
@@ -27,8 +26,6 @@ import datapunk.lake.store.query.ways.WaysAnswer;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -73,7 +70,6 @@ public final class QuestionHandler {
 
     private final Pool pool;
     private final ResultMemory memory;
-    private final Executor threads;
 
     /**
      * Answers from this database.
@@ -83,8 +79,6 @@ public final class QuestionHandler {
     public QuestionHandler(Pool pool, ResultMemory memory) {
         this.memory = memory;
         this.pool = pool;
-        var factory = Thread.ofVirtual().name("question-", 0).factory();
-        this.threads = TraceSpan.propagating(task -> factory.newThread(task).start());
     }
 
     private static <Q extends Question> Map.Entry<Class<?>, BiFunction<LakeSnapshot, Question, Answer>> entry(
@@ -112,9 +106,8 @@ public final class QuestionHandler {
     }
 
     private <T> Future<T> readOnce(Owner owner, RequestScope scope, Function<LakeSnapshot, T> work) {
-        var reading = CompletableFuture.supplyAsync(
-                () -> memory.run(owner, scope, reserved -> LakeSnapshot.of(pool, reserved, owner, work)), threads);
-        return Future.fromCompletionStage(reading).recover(error -> Future.failedFuture(SqlFaults.of(error)));
+        return memory.submit(owner, scope, reserved -> LakeSnapshot.of(pool, reserved, owner, work))
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 
     private static Answer answer(LakeSnapshot snapshot, Question question) {

@@ -21,6 +21,7 @@ import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -79,7 +80,7 @@ public final class ImportRoutes {
         send(
                 ctx,
                 200,
-                bus.ask(StoreApi.LIST_IMPORTS, new ListImports(Caller.of(ctx).owner()))
+                bus.ask(StoreApi.LIST_IMPORTS, new ListImports(Caller.of(ctx).owner()), Responses.scopeOf(ctx))
                         .map(found -> LedgerJson.of(found, keepOriginals, clock.millis())));
     }
 
@@ -152,7 +153,7 @@ public final class ImportRoutes {
         send(
                 ctx,
                 200,
-                bus.ask(StoreApi.READ_IMPORT, new ReadImport(Caller.of(ctx).owner(), id(ctx)))
+                bus.ask(StoreApi.READ_IMPORT, new ReadImport(Caller.of(ctx).owner(), id(ctx)), Responses.scopeOf(ctx))
                         .map(ledger -> LedgerJson.of(ledger, clock.millis())));
     }
 
@@ -236,8 +237,8 @@ public final class ImportRoutes {
                                 ctx, bus, Caller.of(ctx).owner())
                         .map(done -> json))
                 .compose(json -> {
-                    ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
+                    ctx.response().setStatusCode(status);
+                    return Responses.sendJson(ctx, bus, json);
                 })
                 .onFailure(ctx::fail);
     }

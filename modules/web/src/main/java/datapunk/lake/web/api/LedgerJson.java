@@ -12,6 +12,7 @@ import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
@@ -66,9 +67,18 @@ public final class LedgerJson {
                                 .toList()))
                 .put("originals", originals(ledger.originals()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));
-        var files = new JsonArray();
-        ledger.files().forEach(line -> files.add(of(line)));
-        return json.put("files", files);
+        // An import can have 100,000 files, so each becomes JSON only while it is being encoded.
+        return json.put("files", new JsonArray(new AbstractList<JsonObject>() {
+            @Override
+            public JsonObject get(int index) {
+                return of(ledger.files().get(index));
+            }
+
+            @Override
+            public int size() {
+                return ledger.files().size();
+            }
+        }));
     }
 
     /** A status in lower case. */

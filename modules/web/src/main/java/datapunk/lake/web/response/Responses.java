@@ -1,20 +1,24 @@
 package datapunk.lake.web.response;
 
 import datapunk.lake.bus.Body;
+import datapunk.lake.bus.BodyWriter;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.UnreadBody;
 import datapunk.lake.bus.trace.TraceSpan;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
+import java.util.Objects;
 
 /** Sends results without copying them, however slowly the client reads. */
 public final class Responses {
@@ -58,6 +62,13 @@ public final class Responses {
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         return send(ctx, bus, json);
+    }
+
+    /** The same for an object, whose query has reserved the memory of its text or has a small limit of its own. */
+    public static Future<Void> sendJson(RoutingContext ctx, Bus bus, JsonObject json) {
+        return ctx.vertx()
+                .executeBlocking(() -> BodyWriter.encode(Reservation.createSeparate(), json), false)
+                .compose(body -> sendJson(ctx, bus, Objects.requireNonNull(body)));
     }
 
     /** Sends a result that was read in {@link #scopeOf}. */

@@ -6,9 +6,9 @@ import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -37,7 +37,10 @@ public final class SearchRoutes {
         var request =
                 SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
         boolean days = new Params(values).flag("days", false);
-        send(ctx, bus.ask(SearchApi.SEARCH, request).map(results -> SearchJson.results(results, days)));
+        send(
+                ctx,
+                bus.ask(SearchApi.SEARCH, request, Responses.scopeOf(ctx))
+                        .map(results -> SearchJson.results(results, days)));
     }
 
     private void record(RoutingContext ctx) {
@@ -65,11 +68,7 @@ public final class SearchRoutes {
         send(ctx, bus.ask(SearchApi.SET_MEANING, request).map(SearchJson::status));
     }
 
-    private static void send(RoutingContext ctx, Future<JsonObject> response) {
-        response.compose(json -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
-                })
-                .onFailure(ctx::fail);
+    private void send(RoutingContext ctx, Future<JsonObject> response) {
+        response.compose(json -> Responses.sendJson(ctx, bus, json)).onFailure(ctx::fail);
     }
 }

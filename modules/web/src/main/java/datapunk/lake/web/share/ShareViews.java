@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads and sends views. Visitors of one link who ask at the same time share one query. Thread-safe. */
@@ -86,17 +85,13 @@ public final class ShareViews {
 
     /** Sends a view of an owner's data; fault {@code share-busy} if no memory becomes free for it. */
     Future<Void> send(RoutingContext ctx, Owner owner, ViewJson.Heading heading, SharedView view, boolean isForOwner) {
-        RequestScope scope = Responses.scopeOf(ctx);
-        return toFuture(CompletableFuture.supplyAsync(
-                        () -> bus.results()
-                                .run(owner, scope, memory -> ViewJson.encode(memory, heading, view, isForOwner)),
-                        Thread::startVirtualThread))
+        return bus.results()
+                .submit(owner, Responses.scopeOf(ctx), memory -> ViewJson.encode(memory, heading, view, isForOwner))
                 .recover(ShareViews::explain)
                 .compose(json -> Responses.sendJson(ctx, bus, json));
     }
 
-    private static <T> Future<T> explain(Throwable error) {
-        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+    private static <T> Future<T> explain(Throwable cause) {
         boolean isBusy = cause instanceof FaultException known && known.fault().equals(ResultMemory.BUSY);
         return Future.failedFuture(isBusy ? BUSY.exception() : cause);
     }

@@ -16,7 +16,7 @@ final class EntryMemory implements AutoCloseable {
     /** Bytes that an entry takes beside its texts. */
     private static final int OVERHEAD = 580;
 
-    private final Reservation reservation = Reservation.current().orElseGet(Reservation::forBackgroundWork);
+    private final Reservation reservation = Reservation.current().orElseGet(Reservation::createSeparate);
     private long used;
 
     EntryMemory() {
