@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Observations;
@@ -53,7 +54,7 @@ class AccountIT {
     @BeforeAll
     static void start() throws SQLException {
         lake = new KnownLake();
-        ledgers = new Ledgers(lake.pool);
+        ledgers = new Ledgers(lake.pool, ResultMemory.withDefaults());
         accounts = new Accounts(lake.pool, lake.writes);
     }
 
