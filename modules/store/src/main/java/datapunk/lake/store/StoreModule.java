@@ -134,7 +134,7 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> deploy(new PurgeVerticle(bus, pool, connections, threads, writer::releaseImports)))
                 .compose(id -> deploy(new TransferVerticle(bus, connections, threads, places)))
                 .compose(id -> deploy(new TailVerticle(bus, tail, journals)))
-                .compose(id -> deploy(new GeofenceVerticle(bus, pool, queryPool, connections, threads)))
+                .compose(id -> deploy(new GeofenceVerticle(bus, pool, connections, threads)))
                 .compose(id -> deploy(new FamilyVerticle(bus, pool, writes)))
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(
                         bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import datapunk.lake.bus.store.StoreApi;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -230,6 +231,62 @@ class GeofencesIT {
                 greta.get("/api/geofences/home/visits?from=2024-01-31T21:00:00Z&to=2024-02-01")
                         .getJsonArray("visits")
                         .encode());
+    }
+
+    @Test
+    void visitsAreLoadedOnceForAllPagesUntilTheDataOrTheShapeChanges() {
+        var hanna = GeofenceAccount.join(lake, "Hanna");
+        var work = new PendingWork(lake.database(), hanna.id(), hanna::get);
+        String key = hanna.addDevice("Phone", true);
+        String visits = "/api/geofences/home/visits?limit=1";
+        hanna.addGeofence(HOME);
+        hanna.report(key, alternateHourly(0, 3));
+        work.settle();
+        JsonObject first = hanna.get(visits);
+        assertEquals(2, first.getInteger("count"));
+        double loads = countLoads();
+
+        assertEquals(first, hanna.get(visits));
+        assertEquals(
+                START.toString(),
+                hanna.get(visits + "&offset=1")
+                        .getJsonArray("visits")
+                        .getJsonObject(0)
+                        .getString("start"));
+        assertEquals(loads, countLoads());
+        hanna.get(visits + "&from=2024-03-04");
+        assertEquals(loads + 1, countLoads());
+
+        hanna.report(key, alternateHourly(3, 5));
+        work.settle();
+        assertEquals(3, hanna.get(visits).getInteger("count"));
+        deleteHour(hanna, 12);
+        work.settle();
+        assertEquals(2, hanna.get(visits).getInteger("count"));
+        assertEquals(
+                200,
+                hanna.send("PATCH", "/api/geofences/home", "{'radius':5000}").statusCode());
+        assertEquals(1, hanna.get(visits).getInteger("count"));
+        assertEquals(200, hanna.send("DELETE", "/api/geofences/home", "").statusCode());
+        assertEquals(404, hanna.send("GET", visits, "").statusCode());
+        hanna.addGeofence("{'name':'Home','lon':10,'lat':50}");
+        assertEquals(0, hanna.get(visits).getInteger("count"));
+    }
+
+    /** A point every two minutes, inside during even hours and outside during odd ones. */
+    private static List<JsonObject> alternateHourly(int fromHour, int toHour) {
+        return IntStream.range(30 * fromHour, 30 * toHour)
+                .mapToObj(i -> at(2 * i, i / 30 % 2 == 0 ? INSIDE : OUTSIDE))
+                .toList();
+    }
+
+    private static double countLoads() {
+        String series = "lake_call_seconds_count{door=\"" + StoreApi.ANSWER.address() + "\"}";
+        return new MemberLake(lake).send(lake.token(), "GET", "/metrics", "").body()
+                .lines()
+                .filter(line -> line.startsWith(series))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                .sum();
     }
 
     @Test

@@ -282,6 +282,26 @@ public interface Question extends BusMessage {
         }
     }
 
+    /**
+     * All visits to a geofence within a period, as an encoded {@code GeofenceVisits}.
+     *
+     * @param areaHash identifies the shape, so that a reshaped geofence has results of its own
+     * @param period visits are cut off at its ends
+     * @param zone the time zone of the months
+     */
+    record GeofenceHistory(Owner owner, String id, String areaHash, Period period, String zone) implements Question {
+        /** A visit can begin long before the period, and any later stay or move shows that it is not ongoing. */
+        @Override
+        public Scope scope() {
+            return Scope.of(Period.ALWAYS, Set.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.FIX));
+        }
+
+        @Override
+        public String words() {
+            return "geofence visits, " + period.words();
+        }
+    }
+
     /** Number of fixes and items, and their extent. */
     record Summary(Owner owner) implements Question {
         @Override

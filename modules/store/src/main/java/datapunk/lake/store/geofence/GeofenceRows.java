@@ -57,7 +57,7 @@ final class GeofenceRows {
                 .map(Presence::new);
     }
 
-    private static Geofence readGeofence(Row row) {
+    static Geofence readGeofence(Row row) {
         return new Geofence(
                 row.getString("id"),
                 row.getString("name"),

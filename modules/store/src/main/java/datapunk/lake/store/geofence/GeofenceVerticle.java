@@ -7,13 +7,10 @@ import datapunk.lake.bus.store.geofence.GeofenceApi.ChangeGeofence;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Geofences;
 import datapunk.lake.bus.store.geofence.GeofenceApi.GeofencesChanged;
 import datapunk.lake.bus.store.geofence.GeofenceApi.ListGeofences;
-import datapunk.lake.bus.store.geofence.GeofenceApi.ListVisits;
 import datapunk.lake.bus.store.geofence.GeofenceApi.RemoveGeofence;
-import datapunk.lake.bus.store.geofence.GeofenceVisits;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.WriteConnections;
-import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.throttle.SqlThreads;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -28,15 +25,13 @@ public final class GeofenceVerticle extends VerticleBase {
 
     private final Bus bus;
     private final GeofenceRows rows;
-    private final QuestionHandler snapshots;
     private final WriteConnections connections;
     private final SqlThreads threads;
 
-    /** Reads geofences from one pool and the timeline from another, and writes through these connections. */
-    public GeofenceVerticle(Bus bus, Pool pool, Pool queryPool, WriteConnections connections, SqlThreads threads) {
+    /** Reads geofences from this pool, and writes through these connections. */
+    public GeofenceVerticle(Bus bus, Pool pool, WriteConnections connections, SqlThreads threads) {
         this.bus = bus;
         this.rows = new GeofenceRows(pool);
-        this.snapshots = new QuestionHandler(queryPool, bus.results());
         this.connections = connections;
         this.threads = threads;
     }
@@ -49,7 +44,6 @@ public final class GeofenceVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(GeofenceApi.LIST, this::list);
         bus.answer(GeofenceApi.LIST_PRESENCE, rows::listPresence);
-        bus.answer(GeofenceApi.LIST_VISITS, this::listVisits);
         bus.answer(
                 GeofenceApi.ADD,
                 asked -> edit(asked.owner(), writer -> writer.add(asked.drafts()))
@@ -64,14 +58,6 @@ public final class GeofenceVerticle extends VerticleBase {
                 .compose(_ -> asked.id()
                         .map(id -> rows.read(asked.owner(), id))
                         .orElseGet(() -> rows.list(asked.owner(), Optional.empty())));
-    }
-
-    private Future<GeofenceVisits> listVisits(ListVisits asked) {
-        return list(new ListGeofences(asked.owner(), Optional.of(asked.id())))
-                .compose(found -> snapshots.read(
-                        asked.owner(),
-                        snapshot ->
-                                VisitHistory.read(snapshot, found.geofences().getFirst(), asked)));
     }
 
     private Future<Geofences> change(ChangeGeofence asked) {

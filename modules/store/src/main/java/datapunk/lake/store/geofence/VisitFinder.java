@@ -18,6 +18,7 @@ final class VisitFinder {
     private final GeofenceArea area;
     private final List<Interval> visits = new ArrayList<>();
     private boolean isInside;
+    private long firstOutside = Long.MAX_VALUE;
 
     VisitFinder(GeofenceArea area) {
         this.area = area;
@@ -33,7 +34,7 @@ final class VisitFinder {
 
     /** Takes a stay by its position alone. */
     void addStay(Interval stay) {
-        add(stay, area.contains(stay.lon() / 1e7, stay.lat() / 1e7));
+        addStayPart(stay, area.contains(stay.lon() / 1e7, stay.lat() / 1e7));
     }
 
     /** Takes a stay, and splits it where its points cross the boundary by the rules of the live events. */
@@ -41,7 +42,7 @@ final class VisitFinder {
         var split = new StaySplit(stay, points);
         points.visit(new Period(stay.start(), stay.end()), split);
         if (split.isDecided) {
-            add(new Interval(split.since, stay.end(), stay.lon(), stay.lat()), split.isIn);
+            addStayPart(new Interval(split.since, stay.end(), stay.lon(), stay.lat()), split.isIn);
         } else {
             addStay(stay);
         }
@@ -69,7 +70,7 @@ final class VisitFinder {
                     && Geodesy.distanceMetres(lon, lat, stay.lon() / 1e7, stay.lat() / 1e7) <= STAY_REACH
                     && !points.isIgnored(time)) {
                 if (isDecided) {
-                    add(new Interval(since, time, stay.lon(), stay.lat()), isIn);
+                    addStayPart(new Interval(since, time, stay.lon(), stay.lat()), isIn);
                     since = time;
                 }
                 isDecided = true;
@@ -83,7 +84,19 @@ final class VisitFinder {
         boolean counts = area.contains(lon / 1e7, lat / 1e7)
                 ? isInside || !isFlight
                 : isInside && area.isNearBoundary(lon / 1e7, lat / 1e7, CrossingDetector.MARGIN);
+        if (time < firstOutside
+                && !area.contains(lon / 1e7, lat / 1e7)
+                && !area.isNearBoundary(lon / 1e7, lat / 1e7, CrossingDetector.MARGIN)) {
+            firstOutside = time;
+        }
         add(new Interval(time, time, lon, lat), counts);
+    }
+
+    private void addStayPart(Interval part, boolean counts) {
+        if (!counts) {
+            firstOutside = Math.min(firstOutside, part.start());
+        }
+        add(part, counts);
     }
 
     private void add(Interval next, boolean counts) {
@@ -94,6 +107,11 @@ final class VisitFinder {
             visits.add(next);
         }
         isInside = counts;
+    }
+
+    /** Whether the person was outside before a time, whatever preceded the part of the timeline that was given. */
+    boolean wasOutsideBefore(long time) {
+        return firstOutside < time;
     }
 
     /** The visits so far, oldest first. */

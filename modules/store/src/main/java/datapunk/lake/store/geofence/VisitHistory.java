@@ -1,17 +1,21 @@
 package datapunk.lake.store.geofence;
 
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.geofence.Geofence;
-import datapunk.lake.bus.store.geofence.GeofenceApi.ListVisits;
-import datapunk.lake.bus.store.geofence.GeofenceApi.Occupant;
 import datapunk.lake.bus.store.geofence.GeofenceVisits;
 import datapunk.lake.bus.store.geofence.GeofenceVisits.Month;
 import datapunk.lake.bus.store.geofence.GeofenceVisits.Visit;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.geofence.GeofenceArea;
+import datapunk.lake.model.Fix;
 import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.geofence.VisitFinder.Interval;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.move.TravelMode;
 import io.vertx.sqlclient.Row;
@@ -31,13 +35,14 @@ import java.util.stream.Collectors;
  * Computes the visits to a geofence from the stays and moves. So they reach back to the first import, count each time
  * once however many devices recorded it, and follow the user's edits.
  */
-final class VisitHistory {
+public final class VisitHistory {
     private VisitHistory() {}
 
-    static GeofenceVisits read(LakeSnapshot snapshot, Geofence geofence, ListVisits asked) {
-        var finder = new VisitFinder(GeofenceArea.of(geofence.shape(), geofence.radius()));
-        scanTimeline(snapshot, finder);
+    /** Reads all visits within a period; fault {@link Geofence#RESHAPED}. */
+    public static Answer read(LakeSnapshot snapshot, Question.GeofenceHistory asked) {
+        GeofenceArea area = readArea(snapshot, asked);
         Period period = asked.period();
+        VisitFinder finder = scanTimeline(snapshot, area, findScanStart(snapshot, area, period.from()), period.to());
         List<Interval> visits = finder.visits().stream()
                 .filter(visit ->
                         visit.start() < period.to() && (visit.end() > period.from() || visit.start() == period.from()))
@@ -47,28 +52,61 @@ final class VisitHistory {
                         visit.lon(),
                         visit.lat()))
                 .toList();
-        boolean isOngoing = finder.isInside() && geofence.inside().stream().anyMatch(Occupant::own);
         var localities = new Localities(Gazetteer.load());
-        List<Visit> page = visits.reversed().stream()
-                .skip(asked.offset())
-                .limit(asked.limit())
+        List<Visit> newestFirst = visits.reversed().stream()
                 .map(visit -> new Visit(
                         visit.start(),
                         visit.end(),
                         localities.at(visit.lon(), visit.lat()).timeZone(),
-                        isOngoing && visit.end() == finder.visits().getLast().end()))
+                        finder.isInside()
+                                && visit.end() == finder.visits().getLast().end()))
                 .toList();
-        return new GeofenceVisits(
-                visits.size(),
-                visits.stream().mapToLong(Interval::start).min(),
-                visits.stream().mapToLong(Interval::end).max(),
-                sumByMonth(visits, ZoneId.of(asked.zone())),
-                page);
+        Body body = GeofenceVisits.encode(snapshot.memory(), sumByMonth(visits, ZoneId.of(asked.zone())), newestFirst);
+        return new Answer(body, "application/octet-stream", false, snapshot.generation());
     }
 
-    private static void scanTimeline(LakeSnapshot snapshot, VisitFinder finder) {
-        List<Row> page = readPage(snapshot, OffsetDateTime.MIN);
-        while (!page.isEmpty()) {
+    private static GeofenceArea readArea(LakeSnapshot snapshot, Question.GeofenceHistory asked) {
+        Geofence geofence = snapshot.rows(GeofenceRows.class, "geofences", new String[] {asked.id()}, true).stream()
+                .map(GeofenceRows::readGeofence)
+                .findFirst()
+                .orElseThrow(GeofenceRows::unknown);
+        if (!geofence.hashArea().equals(asked.areaHash())) {
+            throw new Fault(Fault.Category.CAPACITY, Geofence.RESHAPED, "The geofence is being changed. Try again.")
+                    .exception();
+        }
+        return GeofenceArea.of(geofence.shape(), geofence.radius());
+    }
+
+    /**
+     * Searches backwards, in growing steps, for a time when the person was outside. Nothing before that affects the
+     * period, whereas a visit that reaches into the period has the time zone in which it began.
+     */
+    private static long findScanStart(LakeSnapshot snapshot, GeofenceArea area, long from) {
+        long start = from;
+        for (long step = Fix.DAY; ; step *= 2) {
+            Row earlier = snapshot.rows(VisitHistory.class, "timeline_before", LifeScan.time(start))
+                    .getFirst();
+            if (earlier.getValue("t_start") == null) {
+                return start;
+            }
+            long latest = StayPoints.toMillis(earlier, "t_start");
+            start = latest - step;
+            if (scanTimeline(snapshot, area, start, latest).wasOutsideBefore(from)) {
+                return start;
+            }
+        }
+    }
+
+    /** Scans what begins between two times, and the next stay or move, which shows whether a visit continues. */
+    private static VisitFinder scanTimeline(LakeSnapshot snapshot, GeofenceArea area, long from, long to) {
+        var finder = new VisitFinder(area);
+        OffsetDateTime after = LifeScan.time(from == Long.MIN_VALUE ? from : from - 1);
+        OffsetDateTime until = LifeScan.time(to);
+        while (!after.isAfter(until)) {
+            List<Row> page = snapshot.rows(VisitHistory.class, "timeline_page", after, until);
+            if (page.isEmpty()) {
+                break;
+            }
             Set<Interval> nearStays = page.stream()
                     .filter(row -> row.getBoolean("follows_points"))
                     .map(VisitHistory::readStay)
@@ -88,13 +126,9 @@ final class VisitHistory {
                     finder.addStay(readStay(row));
                 }
             }
-            page = readPage(snapshot, page.getLast().getOffsetDateTime("t_start"));
+            after = page.getLast().getOffsetDateTime("t_start");
         }
-    }
-
-    private static List<Row> readPage(LakeSnapshot snapshot, OffsetDateTime after) {
-        return snapshot.rows(VisitHistory.class, "timeline_page", after).stream()
-                .toList();
+        return finder;
     }
 
     private static Interval readStay(Row row) {

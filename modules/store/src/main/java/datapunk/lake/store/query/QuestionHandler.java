@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.geofence.VisitHistory;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
@@ -66,6 +67,7 @@ public final class QuestionHandler {
             entry(VitalQuestions.Workout.class, WorkoutAnswer::of),
             entry(Question.Overview.class, OverviewAnswer::of),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),
+            entry(Question.GeofenceHistory.class, VisitHistory::read),
             entry(Question.Life.class, LifeAnswer::of));
 
     private final Pool pool;

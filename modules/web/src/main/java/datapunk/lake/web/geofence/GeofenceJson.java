@@ -68,7 +68,8 @@ public final class GeofenceJson {
         });
     }
 
-    static Buffer encodeVisits(GeofenceVisits visits) {
+    static Buffer encodeVisits(Geofence geofence, GeofenceVisits visits) {
+        boolean isOccupied = geofence.inside().stream().anyMatch(Occupant::own);
         List<JsonObject> months = visits.months().stream()
                 .map(month -> JsonObject.of("month", month.month(), "count", month.count(), "seconds", month.seconds()))
                 .toList();
@@ -78,7 +79,7 @@ public final class GeofenceJson {
                         .put("end", Instant.ofEpochMilli(visit.end()).toString())
                         .put("seconds", Math.floorDiv(visit.end(), 1000) - Math.floorDiv(visit.start(), 1000))
                         .put("timeZone", visit.timeZone().isEmpty() ? "UTC" : visit.timeZone())
-                        .put("ongoing", visit.ongoing()))
+                        .put("ongoing", isOccupied && visit.endsTimeline()))
                 .toList();
         return new JsonObject()
                 .put("count", visits.count())

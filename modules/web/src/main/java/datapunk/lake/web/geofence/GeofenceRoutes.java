@@ -1,14 +1,23 @@
 package datapunk.lake.web.geofence;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.cache.AskSince;
+import datapunk.lake.bus.cache.CacheApi;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Geofences;
+import datapunk.lake.bus.store.geofence.GeofenceVisits;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -25,6 +34,7 @@ public final class GeofenceRoutes {
     private static final int BODY_LIMIT = 8 << 20;
     private static final int DEFAULT_VISITS = 100;
     private static final int MAX_VISITS = 1_000;
+    private static final int VISIT_ATTEMPTS = 3;
 
     private final Bus bus;
 
@@ -98,14 +108,39 @@ public final class GeofenceRoutes {
 
     private void listVisits(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
-        var asked = new GeofenceApi.ListVisits(
+        var asked = new VisitRequest(
                 owner(ctx),
                 readId(ctx),
                 PeriodParser.of(params),
                 params.zone(),
                 params.integer("offset", 0, 0, Integer.MAX_VALUE),
-                params.integer("limit", DEFAULT_VISITS, 1, MAX_VISITS));
-        send(ctx, 200, JSON, bus.ask(GeofenceApi.LIST_VISITS, asked).map(GeofenceJson::encodeVisits));
+                params.integer("limit", DEFAULT_VISITS, 1, MAX_VISITS),
+                Responses.scopeOf(ctx));
+        send(ctx, 200, JSON, readVisits(asked, VISIT_ATTEMPTS));
+    }
+
+    private record VisitRequest(
+            Owner owner, String id, Period period, String zone, int offset, int limit, RequestScope scope) {}
+
+    /** The geofence is read for every request, because neither its edits nor its devices are in the change log. */
+    private Future<Buffer> readVisits(VisitRequest asked, int attempts) {
+        return bus.ask(GeofenceApi.LIST, new GeofenceApi.ListGeofences(asked.owner(), Optional.of(asked.id())))
+                .compose(found -> readPage(found.geofences().getFirst(), asked))
+                .recover(error -> attempts > 1
+                                && error instanceof FaultException e
+                                && e.fault().code().equals(Geofence.RESHAPED)
+                        ? readVisits(asked, attempts - 1)
+                        : Future.failedFuture(error));
+    }
+
+    /** The visits are as recent as the geofence's devices, even if another process has stored the last point. */
+    private Future<Buffer> readPage(Geofence geofence, VisitRequest asked) {
+        var history = new Question.GeofenceHistory(
+                asked.owner(), asked.id(), geofence.hashArea(), asked.period(), asked.zone());
+        return bus.ask(StoreApi.GENERATION, new StoreApi.ReadGeneration(asked.owner()))
+                .compose(latest -> bus.ask(CacheApi.ANSWER, new AskSince(history, latest.value()), asked.scope()))
+                .map(served -> GeofenceVisits.decode(served.answer().body(), asked.offset(), asked.limit()))
+                .map(visits -> GeofenceJson.encodeVisits(geofence, visits));
     }
 
     /** One body at a time for each event loop, which limits the memory. */

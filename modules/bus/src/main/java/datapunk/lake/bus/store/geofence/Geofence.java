@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.geofence;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Occupant;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.hash.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -28,8 +29,16 @@ public record Geofence(
     /** The fault code of a name or shape that cannot be accepted. */
     public static final String INVALID = "geofence-invalid";
 
+    /** The fault code of a query for an area that the geofence no longer has. */
+    public static final String RESHAPED = "geofence-reshaped";
+
     public Geofence {
         inside = List.copyOf(inside);
+    }
+
+    /** Computes a hash of the shape and the radius. */
+    public String hashArea() {
+        return new Sha256().add(shape.ewkb()).add(Double.toString(radius)).hex();
     }
 
     /**

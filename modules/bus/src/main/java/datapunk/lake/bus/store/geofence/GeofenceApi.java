@@ -3,7 +3,6 @@ package datapunk.lake.bus.store.geofence;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Topic;
-import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -29,9 +28,6 @@ public final class GeofenceApi {
 
     /** Every geofence without its shape, with the devices inside as of the last compaction. */
     public static final Call<ListPresence, Presence> LIST_PRESENCE = new Call<>("store.presence.list", SHORT);
-
-    /** The visits to one geofence in the whole timeline. */
-    public static final Call<ListVisits, GeofenceVisits> LIST_VISITS = new Call<>("store.geofence.visits", LONG);
 
     /** This process has added, changed or removed a geofence. */
     public static final Topic<GeofencesChanged> CHANGED = new Topic<>("store.geofences.changed");
@@ -84,15 +80,6 @@ public final class GeofenceApi {
      * @param since the time of the point with which it entered; empty if it was inside when the geofence was drawn
      */
     public record Occupant(String device, String name, boolean own, OptionalLong since) {}
-
-    /**
-     * Asks for visits.
-     *
-     * @param period visits are cut off at its ends
-     * @param zone the time zone of the months
-     */
-    public record ListVisits(Owner owner, String id, Period period, String zone, int offset, int limit)
-            implements BusMessage {}
 
     /** The geofences of an account have changed. */
     public record GeofencesChanged(Owner owner) implements BusMessage {}
