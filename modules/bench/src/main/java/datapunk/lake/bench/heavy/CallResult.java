@@ -1,6 +1,5 @@
 package datapunk.lake.bench.heavy;
 
-
 /**
  * The response to one call.
  *

@@ -2,6 +2,7 @@ package datapunk.lake.bench.heavy;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.testkit.FileTree;
 import datapunk.lake.testkit.TimeLimits;
@@ -14,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import java.util.zip.CheckedOutputStream;
 final class SweepClient implements AutoCloseable {
     private static final Duration TIMEOUT = TimeLimits.ofSeconds(300);
     private static final int CRASH_WAIT_MILLIS = 3_000;
-    private static final int HEAD_BYTES = 300;
+    private static final int PROBLEM_LENGTH = 300;
     private static final JsonFactory JSON = new JsonFactory();
 
     /** A tool's error has no code, so only its text shows that the arguments were refused. */
@@ -153,8 +153,8 @@ final class SweepClient implements AutoCloseable {
                 status,
                 transfer.millis(),
                 Files.size(body),
-                digest(body),
-                problem.substring(0, Math.min(HEAD_BYTES, problem.length())));
+                Long.toHexString(transfer.isJson() && status == 200 ? digestJson(body) : digestBytes(body)),
+                problem.substring(0, Math.min(PROBLEM_LENGTH, problem.length())));
     }
 
     static boolean isCompleteJson(Path body) throws IOException {
@@ -165,14 +165,30 @@ final class SweepClient implements AutoCloseable {
         }
     }
 
-    private static String digest(Path body) throws IOException {
-        var checksum = new CRC32C();
-        try (var in = Files.newInputStream(body)) {
-            String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
-            checksum.update(head.replaceFirst("\"generation\":\\d+", "").getBytes(StandardCharsets.ISO_8859_1));
-            in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+    /** Adds up the checksums of an object's fields, so that their order does not matter. */
+    private static long digestJson(Path body) throws IOException {
+        long sum = 0;
+        try (var parser = JSON.createParser(body.toFile())) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return digestBytes(body);
+            }
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                var checksum = new CRC32C();
+                try (var out =
+                        JSON.createGenerator(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum))) {
+                    out.writeStartObject();
+                    out.copyCurrentStructure(parser);
+                }
+                sum += name.equals("generation") ? 0 : checksum.getValue();
+            }
         }
-        return Long.toHexString(checksum.getValue());
+        return sum;
+    }
+
+    private static long digestBytes(Path body) throws IOException {
+        var checksum = new CRC32C();
+        Files.copy(body, new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+        return checksum.getValue();
     }
 
     @Override
