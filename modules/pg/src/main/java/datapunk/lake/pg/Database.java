@@ -109,7 +109,8 @@ public final class Database {
                         .setTcpKeepAlive(true)
                         .setConnectTimeout(address.options().connectSeconds() * 1000))
                 .connectingTo(() -> Future.<SqlConnectOptions>future(options -> options.complete(options(purpose))))
-                .withConnectHandler(fresh -> fresh.query(admission + purpose.sessionSettings())
+                .withConnectHandler(fresh -> MessageFramer.install(fresh)
+                        .query(admission + purpose.sessionSettings())
                         .execute()
                         .onComplete(
                                 _ -> fresh.close(), _ -> fresh.query(DISCONNECT).execute()))

@@ -17,9 +17,11 @@ import datapunk.lake.testkit.TestServers;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +59,24 @@ class ReadConnectionIT {
         return read(
                 RequestScope.NONE,
                 one -> start(one, "select pg_backend_pid()").get().getFirst().getInteger(0));
+    }
+
+    /** The framer relies on the client's internals, which an update may change. */
+    @Test
+    void pooledConnectionsReceiveWholeMessages() {
+        SqlConnection connection = pool.getConnection().await();
+        List<String> handlers = MessageFramer.findPipeline(connection).names();
+        assertEquals("codec", handlers.get(handlers.indexOf("framer") + 1));
+        assertTrue(handlers.contains("framer"));
+        assertEquals(
+                "x".repeat(300_000),
+                connection
+                        .query("select repeat('x', 300000)")
+                        .execute()
+                        .await()
+                        .iterator()
+                        .next()
+                        .getString(0));
     }
 
     @Test
