@@ -16,6 +16,7 @@ import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.Lock;
+import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -103,9 +104,7 @@ final class IndexFolder implements Closeable {
         boolean isAccepted = false;
         try {
             if (!isVerified) {
-                for (LeafReaderContext leaf : opened.leaves()) {
-                    leaf.reader().checkIntegrity();
-                }
+                checkIntegrity();
             }
             commit = Commit.of(opened.getIndexCommit().getUserData());
             reader = opened;
@@ -114,6 +113,16 @@ final class IndexFolder implements Closeable {
         } finally {
             if (!isAccepted) {
                 IOUtils.closeWhileHandlingException(opened);
+            }
+        }
+    }
+
+    /** Reads the files without mapping them, which would make the whole index resident in this process. */
+    private void checkIntegrity() throws IOException {
+        try (Directory unmapped = new NIOFSDirectory(path);
+                DirectoryReader checked = DirectoryReader.open(unmapped)) {
+            for (LeafReaderContext leaf : checked.leaves()) {
+                leaf.reader().checkIntegrity();
             }
         }
     }
