@@ -1208,7 +1208,7 @@ paths:
       operationId: shapes
       x-access: member
       summary: List items (stays, paths, places, notes, web visits and more) in time order. Items without a time come last.
-      description: A page of very large items ends before `limit`, at about 65 MB with the default heap. Follow `next`.
+      description: A page of very large items ends before `limit`, at about 68 MB with the default heap. Follow `next`.
       parameters:
         - {$ref: '#/components/parameters/Box'}
         - {$ref: '#/components/parameters/Polygon'}
