@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +61,7 @@ class ResultMemoryTest {
         var result = CompletableFuture.runAsync(query, Thread::startVirtualThread);
         while (memory.usage().waiting() == before) {
             assertFalse(result.isDone());
-            Thread.yield();
+            LockSupport.parkNanos(100_000);
         }
         return result;
     }
@@ -145,7 +146,7 @@ class ResultMemoryTest {
                                         write(new Owner(1 + size % 4), scope, size)
                                                 .size());
                                 assertTrue(held.addAndGet(size) <= CAPACITY);
-                                Thread.yield();
+                                LockSupport.parkNanos(100_000);
                                 held.addAndGet(-size);
                             }
                         },

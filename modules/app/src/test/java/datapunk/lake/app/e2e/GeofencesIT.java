@@ -282,7 +282,9 @@ class GeofencesIT {
 
     private static double countLoads() {
         String series = "lake_call_seconds_count{door=\"" + StoreApi.ANSWER.address() + "\"}";
-        return new MemberLake(lake).send(lake.token(), "GET", "/metrics", "").body()
+        return new MemberLake(lake)
+                .send(lake.token(), "GET", "/metrics", "")
+                .body()
                 .lines()
                 .filter(line -> line.startsWith(series))
                 .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
