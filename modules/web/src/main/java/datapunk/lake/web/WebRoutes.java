@@ -268,7 +268,7 @@ final class WebRoutes {
                         () -> phoneAddress.get().forShards())
                 .add(router);
         new SearchRoutes(bus).add(router);
-        new McpRoute(mcp).add(router);
+        new McpRoute(bus, mcp).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);

@@ -1,5 +1,6 @@
 package datapunk.lake.web.geofence;
 
+import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
@@ -167,12 +168,14 @@ public final class GeofenceRoutes {
         return GeofenceJson.encode(found.geofences().getFirst());
     }
 
-    private static void send(RoutingContext ctx, int status, String mediaType, Future<Buffer> body) {
-        body.compose(bytes -> ctx.response()
-                        .setStatusCode(status)
-                        .putHeader(HttpHeaders.CONTENT_TYPE, mediaType)
-                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                        .end(bytes))
+    private void send(RoutingContext ctx, int status, String mediaType, Future<Buffer> body) {
+        body.compose(bytes -> {
+                    ctx.response()
+                            .setStatusCode(status)
+                            .putHeader(HttpHeaders.CONTENT_TYPE, mediaType)
+                            .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+                    return Responses.send(ctx, bus, Body.wrap(bytes.getBytes()));
+                })
                 .onFailure(ctx::fail);
     }
 }

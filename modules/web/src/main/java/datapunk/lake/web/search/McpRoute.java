@@ -1,5 +1,7 @@
 package datapunk.lake.web.search;
 
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.auth.Caller;
@@ -10,6 +12,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,10 +24,12 @@ public final class McpRoute {
     private static final Fault ONLY_POST = Fault.user(
             "method-unknown", "This MCP server accepts only POST. Configure the client for Streamable HTTP, not SSE.");
 
+    private final Bus bus;
     private final McpEndpoint endpoint;
 
     /** A route that passes messages to this endpoint. */
-    public McpRoute(McpEndpoint endpoint) {
+    public McpRoute(Bus bus, McpEndpoint endpoint) {
+        this.bus = bus;
         this.endpoint = endpoint;
     }
 
@@ -47,15 +52,16 @@ public final class McpRoute {
         Future.fromCompletionStage(
                         endpoint.handle(request, Responses.scopeOf(ctx)),
                         ctx.vertx().getOrCreateContext())
-                .compose(reply -> send(ctx.response(), reply))
+                .compose(reply -> send(ctx, reply))
                 .onFailure(ctx::fail);
     }
 
-    private static Future<Void> send(HttpServerResponse response, McpEndpoint.Response reply) {
+    private Future<Void> send(RoutingContext ctx, McpEndpoint.Response reply) {
+        HttpServerResponse response = ctx.response();
         response.setStatusCode(reply.status()).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         if (!reply.body().isEmpty()) {
             response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
         }
-        return response.end(reply.body());
+        return Responses.send(ctx, bus, Body.wrap(reply.body().getBytes(StandardCharsets.UTF_8)));
     }
 }
