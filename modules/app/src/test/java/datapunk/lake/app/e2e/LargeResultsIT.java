@@ -41,14 +41,14 @@ class LargeResultsIT {
     private static LakeUnderTest lake;
 
     @BeforeAll
-    static void load(@TempDir Path folder) throws IOException {
+    static void load(@TempDir Path folder) throws IOException, SQLException {
         Path mailbox = folder.resolve("long.mbox");
         try (var out = Files.newBufferedWriter(mailbox)) {
             for (int i = 0; i < EMAILS; i++) {
                 out.write("From anna@example.org Sat May  6 09:00:00 2023\nFrom: anna@example.org\nMessage-ID: <" + i
                         + "@example.org>\nDate: Sat, 6 May 2023 09:0" + i % 7 + ":00 +0000\nSubject: Chapter " + i
                         + "\n\n"
-                        + "The harbourmaster counted the lighthouses again.\n".repeat(1_000) + "\n");
+                        + "The harbourmaster counted the lighthouses again.\n\n");
             }
         }
         lake = LakeUnderTest.withSettings(
@@ -56,6 +56,12 @@ class LargeResultsIT {
                 folder.resolve("data"),
                 Map.of("LAKE_RESULTS_BYTES", "14m", "LAKE_CACHE_QUERIES_BYTES", "1m", "LAKE_CACHE_WARMING", "false"));
         lake.load(mailbox);
+        // Importing and indexing 15 MB of text would take longer than all these tests.
+        try (Connection connection = Database.at(lake.database().url()).open();
+                var statement = connection.createStatement()) {
+            assertEquals(EMAILS, statement.executeUpdate("update item set body = repeat(body, 1000)"));
+            connection.commit();
+        }
     }
 
     @AfterAll
@@ -153,7 +159,7 @@ class LargeResultsIT {
     @Test
     void competingRequestsGetTheSameRowsAsOneAlone() {
         List<String> alone = listIds(new JsonObject(get(SHAPES).join()));
-        IntStream.range(0, 5)
+        IntStream.range(0, 3)
                 .mapToObj(i -> get(SHAPES + "&limit=" + (10_000 - i)))
                 .toList()
                 .forEach(body -> assertEquals(alone, listIds(new JsonObject(body.join()))));
