@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.pg.Database;
-import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -70,8 +68,10 @@ class LargeResultsIT {
     }
 
     @AfterEach
-    void nothingStaysReserved() throws Exception {
-        awaitUntil(() -> readMetric("lake_results_reserved_bytes") + readMetric("lake_results_spooled_bytes") == 0);
+    void nothingStaysReserved() {
+        Await.until(
+                "all results are freed",
+                () -> readMetric("lake_results_reserved_bytes") + readMetric("lake_results_spooled_bytes") == 0);
     }
 
     private static CompletableFuture<String> get(String path) {
@@ -90,14 +90,6 @@ class LargeResultsIT {
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void awaitUntil(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeLimits.ofSeconds(30).toNanos();
-        while (!condition.call()) {
-            assertTrue(System.nanoTime() < deadline, "The condition was not met in time.");
-            Thread.sleep(20);
-        }
     }
 
     private static List<String> listIds(JsonObject page) {
@@ -131,7 +123,7 @@ class LargeResultsIT {
         return socket;
     }
 
-    private static int countBlocked(Connection locker) throws SQLException {
+    private static int countBlocked(Connection locker) {
         try (var statement = locker.createStatement();
                 var rows =
                         statement.executeQuery("select pg_stat_clear_snapshot(), (select count(*) from pg_stat_activity"
@@ -139,6 +131,8 @@ class LargeResultsIT {
                                 + " and application_name in ('lake', 'lake-mail'))")) {
             rows.next();
             return rows.getInt(2);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -190,13 +184,13 @@ class LargeResultsIT {
                 var statement = locker.createStatement()) {
             statement.execute("lock table item");
             CompletableFuture<String> staying = get(SHAPES + "&limit=3");
-            awaitUntil(() -> countBlocked(locker) == 1);
+            Await.until("the first query waits", () -> countBlocked(locker) == 1);
             try (Socket _ = send(SHAPES + "&limit=3");
                     Socket _ = send(SHAPES + "&limit=4");
                     Socket _ = send("/api/chats")) {
-                awaitUntil(() -> countBlocked(locker) == 3);
+                Await.until("three queries wait", () -> countBlocked(locker) == 3);
             }
-            awaitUntil(() -> countBlocked(locker) == 1);
+            Await.until("the abandoned queries are cancelled", () -> countBlocked(locker) == 1);
             locker.rollback();
             assertEquals(3, listIds(new JsonObject(staying.join())).size());
         }
