@@ -1,6 +1,7 @@
 package datapunk.lake.ingest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -18,6 +19,7 @@ import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.JournalApi;
 import datapunk.lake.bus.store.live.JournalApi.Quarantine;
 import datapunk.lake.bus.store.live.JournalApi.ReadQuarantine;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integrity")
 class LiveFaultsIT extends LiveTestCase {
     @Test
-    void aDayWithMoreItemsThanAnAnswerCanHoldSaysWhereToAskInstead() throws Exception {
+    void aDayWithOverTenMegabytesOfLiveItemsIsReadWhole() throws Exception {
         Device phone = phone();
         String event =
                 "{\"_type\":\"transition\",\"event\":\"enter\",\"tst\":%d,\"more\":\"" + "ab ".repeat(2300) + "\"}";
@@ -44,13 +46,11 @@ class LiveFaultsIT extends LiveTestCase {
                         .toList());
         journals(phone);
         int monday = (int) (MONDAY / 86_400);
-        assertEquals(
-                "day-too-dense",
-                assertThrows(
-                                FaultException.class,
-                                () -> lake.ask(StoreApi.ANSWER, new Question.Day(phone.owner(), monday)))
-                        .fault()
-                        .code());
+        var day = new JsonObject(lake.ask(StoreApi.ANSWER, new Question.Day(phone.owner(), monday))
+                .body()
+                .buffer());
+        assertEquals(1500, day.getJsonArray("features").size());
+        assertFalse(day.containsKey("features_next"));
         assertTrue(lake.ask(StoreApi.ANSWER, new Question.Day(phone.owner(), monday + 1))
                         .body()
                         .size()
