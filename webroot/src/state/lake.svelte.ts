@@ -23,6 +23,8 @@ const IMPORT_REFRESH_DELAY = 6000
 const LIVE_REFRESH_INTERVAL = 5000
 const STALE_CHECK_DELAY = 4000
 
+const isSessionOver = (e: unknown): boolean => e instanceof ApiError && (e.status === 401 || e.code === 'session-needed')
+
 /** Connection, session and summary of the lake. */
 class Lake {
   status = $state<'connecting' | 'signed-out' | 'ready'>('connecting')
@@ -88,7 +90,7 @@ class Lake {
       return
     }
     // Only a page that has just loaded leaves by itself, because nothing typed can be lost yet.
-    if (relocation.home && this.status === 'connecting' && (await relocation.follow().then(() => true, () => false))) return
+    if (relocation.home && this.status === 'connecting' && (await this.#followAccount())) return
     // A secret that was handed over still passes some requests for a few seconds, while others are already refused.
     if (relocation.home && this.status === 'signed-out') return
     // Nothing that was loaded for another account may stay in this page.
@@ -103,6 +105,17 @@ class Lake {
     this.#closeSocket?.()
     this.#closeSocket = connectLive(() => secret.protocols, (f) => this.#receive(f), (up) => this.#setOnline(up, refreshed))
     await refreshed
+  }
+
+  /** Leaves for the account's shard. False if the page stays here. */
+  async #followAccount(): Promise<boolean> {
+    try {
+      await relocation.follow()
+      return true
+    } catch (e) {
+      if (isSessionOver(e)) this.#endSession()
+      return false
+    }
   }
 
   /** Removes the code from the URL and signs in with it. With a used link, an earlier session of this browser goes on. False if the browser leaves for another shard. */
@@ -126,7 +139,7 @@ class Lake {
   async refresh(): Promise<void> {
     this.#isBehind = false
     try {
-      const [summary, overview] = await Promise.all([api.summary(), api.life(hereOn(today()).zone), imports.load(), devices.load().catch(() => {})])
+      const [summary, overview] = await Promise.all([api.summary(), api.life(hereOn(today()).zone), imports.load(), devices.load().catch((e: unknown) => isSessionOver(e) && this.report(e))])
       this.summary = summary
       const text = JSON.stringify(overview)
       if (!this.history || text !== this.#overview) this.history = overview?.days ? new Life(overview) : null

@@ -151,6 +151,8 @@ class ShardMoveIT {
         JsonObject locked =
                 json(201, send("main", token, "POST", "/api/shares", "{'live':true,'password':'open sesame'}"));
         JsonObject view = json(200, send("main", link.getString("token"), "GET", "/api/shared", ""));
+        String session =
+                json(200, new MemberLake(lakes.get("main")).signIn(token)).getString("secret");
 
         annasMove = lakes.move(anna.member.id(), "eu");
 
@@ -177,8 +179,18 @@ class ShardMoveIT {
         assertNotEquals(
                 200,
                 send("main", link.getString("token"), "GET", "/api/shared", "").statusCode());
+        assertEndedSessionIsRefusedAtTheSource(session);
         assertEquals("account-moving", problem(503, send("us", token, "GET", "/api/session", "")));
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token));
+    }
+
+    /** The source keeps its copy of the account for a while, including the session. */
+    private static void assertEndedSessionIsRefusedAtTheSource(String session) {
+        assertEquals(204, send("eu", session, "DELETE", "/api/session", "").statusCode());
+        var fromPage = new MemberLake(lakes.get("main"))
+                .request(session, "GET", "/api/summary", "")
+                .header("Sec-Fetch-Site", "same-origin");
+        assertNotEquals(200, new LakeHttp(lakes.get("main")).send(fromPage).statusCode());
     }
 
     @Test

@@ -55,7 +55,8 @@ public final class HomeShards {
     }
 
     /**
-     * The other shard that has a credential; empty if it is this one's or nobody's. Fault {@code shard-unreachable}.
+     * The other shard that has a credential; empty if it is this one's or nobody's. Fault {@code shard-unreachable},
+     * or {@code account-moving} if this shard has it in a copy of the account that it must not serve.
      *
      * @param address of the client, whose lookups on other shards are limited
      */
@@ -76,13 +77,16 @@ public final class HomeShards {
                 remember.accept(new Found(HERE, CONFIRMED));
                 return Future.succeededFuture(Optional.empty());
             }
-            return limits.pace(address, () -> bus.ask(ShardsApi.LOCATE, lookup)).map(location -> {
+            boolean isMoving = local.succeeded() && local.result().moving();
+            Future<ShardsApi.Location> located = limits.pace(address, () -> bus.ask(ShardsApi.LOCATE, lookup))
+                    .recover(error -> Future.failedFuture(isMoving ? AccountApi.MOVING.exception() : error));
+            return located.map(location -> {
                 if (location.shard().isPresent()) {
                     remember.accept(new Found(location.shard().get().name(), ELSEWHERE));
                 } else if (local.failed()) {
                     // While this lake's database is down, what no other shard has can only be its own.
                     remember.accept(new Found(HERE, ASSUMED));
-                } else if (local.result().moving()) {
+                } else if (isMoving) {
                     throw AccountApi.MOVING.exception();
                 }
                 return location.shard();

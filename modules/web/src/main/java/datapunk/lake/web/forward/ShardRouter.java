@@ -1,5 +1,6 @@
 package datapunk.lake.web.forward;
 
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
@@ -66,17 +67,22 @@ public final class ShardRouter {
 
     /**
      * Routes a request that needs a sign-in. The page's session is always from this shard, so if it has ended, the
-     * page gets its 401 even while another shard is down.
+     * page gets its 401 even while another shard is down. The copy of a moved account cannot tell whether it has ended.
      */
     public void routeSignedIn(RoutingContext ctx) {
         boolean fromPage = "same-origin".equals(ctx.request().getHeader("Sec-Fetch-Site"));
         Optional<Lookup> lookup = mayForward(ctx)
                 ? SignInHandler.shownToken(ctx).flatMap(secret -> toLookup(ctx, secret))
                 : Optional.empty();
-        lookup.ifPresentOrElse(
-                found -> route(
-                        ctx, found, Optional.empty(), ctx::next, fromPage ? _ -> resume(ctx, ctx::next) : ctx::fail),
-                ctx::next);
+        Handler<Throwable> undecided = error -> {
+            if (fromPage
+                    && !(error instanceof FaultException known && known.fault().equals(AccountApi.MOVING))) {
+                resume(ctx, ctx::next);
+            } else {
+                ctx.fail(error);
+            }
+        };
+        lookup.ifPresentOrElse(found -> route(ctx, found, Optional.empty(), ctx::next, undecided), ctx::next);
     }
 
     /** Routes a request with the link to a file or an export, which names its account. Every shard has an account 1. */
