@@ -86,6 +86,13 @@ public final class RequestScope implements AutoCloseable {
         return isClosed;
     }
 
+    /** Throws the fault {@link #CANCELLED} if nobody needs the result any more. */
+    public void requireOpen() {
+        if (isClosed) {
+            throw CANCELLED.exception();
+        }
+    }
+
     @Override
     public void close() {
         List<Runnable> notified;

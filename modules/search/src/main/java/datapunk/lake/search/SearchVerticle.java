@@ -91,11 +91,9 @@ final class SearchVerticle extends VerticleBase {
         Requests.check(request);
         RequestScope scope = RequestScope.current();
         return submit(request.owner(), account -> {
-            if (scope.isClosed()) {
-                throw RequestScope.CANCELLED.exception();
-            }
+            scope.requireOpen();
             try (IndexSnapshot snapshot = account.index().forSearch()) {
-                return new Search(request, snapshot).run(account.vectors(), accounts.embedder());
+                return new Search(request, snapshot).run(account.vectors(), accounts.embedder(), scope);
             }
         });
     }

@@ -128,7 +128,7 @@ class LargeResultsIT {
                 var rows =
                         statement.executeQuery("select pg_stat_clear_snapshot(), (select count(*) from pg_stat_activity"
                                 + " where datname = current_database() and wait_event_type = 'Lock'"
-                                + " and application_name in ('lake', 'lake-mail'))")) {
+                                + " and application_name in ('lake', 'lake-mail', 'lake-writer'))")) {
             rows.next();
             return rows.getInt(2);
         } catch (SQLException e) {
@@ -187,8 +187,9 @@ class LargeResultsIT {
             Await.until("the first query waits", () -> countBlocked(locker) == 1);
             try (Socket _ = send(SHAPES + "&limit=3");
                     Socket _ = send(SHAPES + "&limit=4");
+                    Socket _ = send("/api/deletions/preview?start=2023-05-06T00:00:00Z&end=2023-05-07T00:00:00Z");
                     Socket _ = send("/api/chats")) {
-                Await.until("three queries wait", () -> countBlocked(locker) == 3);
+                Await.until("four queries wait", () -> countBlocked(locker) == 4);
             }
             Await.until("the abandoned queries are cancelled", () -> countBlocked(locker) == 1);
             locker.rollback();

@@ -46,6 +46,10 @@ public final class LakeView {
         this.request = request;
     }
 
+    RequestScope request() {
+        return request;
+    }
+
     Bus bus() {
         return bus;
     }

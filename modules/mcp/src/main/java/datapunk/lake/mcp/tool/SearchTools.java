@@ -103,7 +103,7 @@ public final class SearchTools {
                         arguments.text("place").orElse("")),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
                 zone);
-        return results(view.bus().ask(SearchApi.SEARCH, request).await(), zone);
+        return results(view.bus().ask(SearchApi.SEARCH, request, view.request()).await(), zone);
     }
 
     private static JsonObject results(SearchResults found, ZoneId zone) {

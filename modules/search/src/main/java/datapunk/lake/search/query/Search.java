@@ -1,6 +1,7 @@
 package datapunk.lake.search.query;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchHit.Match;
@@ -120,14 +121,14 @@ public final class Search {
         return new SearchApi.Visits(visits);
     }
 
-    /** Runs it. */
-    public SearchResults run(AccountVectors vectors, Embedder embedder) throws IOException {
+    /** Runs it. If the scope closes, it stops before the next batch of results. */
+    public SearchResults run(AccountVectors vectors, Embedder embedder, RequestScope scope) throws IOException {
         Plan plan = plan(vectors, embedder);
         Sort sort = request.page().sort();
         Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
         var ranking = new Ranking(matcher, plan.query(), wordMatch, plan.fusion(), sort);
         List<SearchHit> hits = new ArrayList<>();
-        Candidate last = fill(hits, ranking);
+        Candidate last = fill(hits, ranking, scope);
         // An index that is behind could suggest a word that was just deleted.
         boolean isCurrent = matcher.snapshot().isCurrent();
         boolean hasCorrections = isCurrent && plan.mode() != Mode.MEANING && original.isEmpty();
@@ -185,7 +186,7 @@ public final class Search {
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */
-    private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking) throws IOException {
+    private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking, RequestScope scope) throws IOException {
         var loader = new Hits(matcher.snapshot(), words.highlighter(), showsPlaces(), request.zone());
         SearchRequest.Page page = request.page();
         Candidate last = page.after()
@@ -197,6 +198,7 @@ public final class Search {
             List<Candidate> found = ranking.page(wanted + 1, last);
             int usable = Math.min(wanted, found.size());
             for (int from = 0; from < usable; from += LOADED_AT_ONCE) {
+                scope.requireOpen();
                 if (titleChars > MAX_TITLE_CHARS) {
                     return last;
                 }

@@ -1,5 +1,6 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.deletion.DeletionApi.DeletedPeriods;
@@ -12,6 +13,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.pg.CancellableWork;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
@@ -175,11 +177,11 @@ final class Deletion {
 
     /** Answers the queries about deletions, none of which changes anything. Blocks. */
     record Queries(WriteConnections connections) {
-        DeletionReport preview(Preview preview) throws SQLException {
+        DeletionReport preview(Preview preview, RequestScope scope) throws SQLException {
             var time =
                     new DeletedTime(preview.period().start(), preview.period().end());
-            return connections.transaction(
-                    c -> new Deletion(c, preview.owner(), time, false).preview(preview.options()));
+            return connections.transaction(new CancellableWork<>(
+                    scope, c -> new Deletion(c, preview.owner(), time, false).preview(preview.options())));
         }
 
         FoundZone zone(FindZone asked) throws SQLException {

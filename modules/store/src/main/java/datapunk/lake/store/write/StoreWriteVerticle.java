@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.FolderStoreApi;
 import datapunk.lake.bus.store.RereadApi;
@@ -125,7 +126,10 @@ public final class StoreWriteVerticle extends VerticleBase {
 
     private void answerDeletions(Deletion.Queries queries) {
         answerRead(DeletionApi.LIST, queries::periods);
-        bus.answer(DeletionApi.PREVIEW, asked -> readAfterFolding(asked.owner(), () -> queries.preview(asked)));
+        bus.answer(DeletionApi.PREVIEW, asked -> {
+            RequestScope scope = RequestScope.current();
+            return readAfterFolding(asked.owner(), () -> queries.preview(asked, scope));
+        });
         bus.answer(DeletionApi.FIND_ZONE, asked -> readAfterFolding(asked.owner(), () -> queries.zone(asked)));
     }
 

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +49,8 @@ final class DeletionRoutes {
         }
         Owner owner = Caller.of(ctx).owner();
         var preview = new DeletionApi.Preview(owner, (Delete) CorrectionJson.read(deletion), options(deletion));
-        bus.ask(DeletionApi.PREVIEW, preview).onComplete(report -> send(ctx, json(report)), ctx::fail);
+        bus.ask(DeletionApi.PREVIEW, preview, Responses.scopeOf(ctx))
+                .onComplete(report -> send(ctx, json(report)), ctx::fail);
     }
 
     private void zone(RoutingContext ctx) {
