@@ -1,6 +1,5 @@
 package datapunk.lake.web.forward;
 
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
@@ -75,8 +74,7 @@ public final class ShardRouter {
                 ? SignInHandler.shownToken(ctx).flatMap(secret -> toLookup(ctx, secret))
                 : Optional.empty();
         Handler<Throwable> undecided = error -> {
-            if (fromPage
-                    && !(error instanceof FaultException known && known.fault().equals(AccountApi.MOVING))) {
+            if (fromPage && !AccountApi.isMoving(error)) {
                 resume(ctx, ctx::next);
             } else {
                 ctx.fail(error);
