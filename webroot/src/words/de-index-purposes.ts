@@ -25,6 +25,8 @@ export const purposes = {
   cell_month_month: 'Findet die Kartenzellen eines Zeitraums.',
   cell_month_pkey: 'Findet die Tage in einem Gebiet.',
   change_pkey: 'Liest das Änderungsprotokoll, das Caches ungültig macht.',
+  chat_file_source_name: 'Findet die Dateien, auf die eine Chatnachricht verweist.',
+  chat_file_source_pkey: 'Erkennt, ob ein Eintrag aus einem Chat stammt.',
   consumer_pkey: 'Findet den Stand der abgeleiteten Daten.',
   correction_pkey: 'Findet eine Korrektur.',
   day_change_gen: 'Listet geänderte Tage für Zeitleiste und Suche.',

@@ -63,7 +63,7 @@ public final class StoreWriteApi {
     public static final Call<Rest, Rested> REST = new Call<>("store.import.rest", SHORT);
 
     /** Ends an import. */
-    public static final Call<CloseImport, Ledger> CLOSE_IMPORT = new Call<>("store.import.close", SHORT);
+    public static final Call<CloseImport, Ledger> CLOSE_IMPORT = new Call<>("store.import.close", LONG);
 
     /** Updates the index with what was committed. */
     public static final Call<UpdateIndex, Done> UPDATE_INDEX = new Call<>("store.index.update", LONG);

@@ -69,7 +69,8 @@ public final class Schema {
             "V054_privacy_zones",
             "V055_share_links",
             "V056_conversations",
-            "V057_unchanged_parts");
+            "V057_unchanged_parts",
+            "V058_chat_files");
 
     private Schema() {}
 

@@ -280,6 +280,7 @@ final class LedgerWriter {
             var periods = DeletedTimes.read(connection, shard).times();
             new RejectedExcerpts(connection, shard, periods).clear(Optional.of(close.id()));
             new AffectedFiles(connection, shard).ofImport(close.id(), periods);
+            statements.returnsRow("chat_files_record", shard, close.id());
         }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());

@@ -30,7 +30,9 @@ select id, payload, parent, st_asewkb(geom, 'XDR') as shape,
        (extract(epoch from coalesce(t_start, nullif(t, '-infinity'))) * 1000)::bigint as starts,
        (extract(epoch from t_end) * 1000)::bigint as ends,
        coalesce(title, '') as title, coalesce(body, '') as body, coalesce(people, '{}') as people,
-       coalesce(links, '{}') as links, coalesce(media, '{}') as media, coalesce(attributes, '{}')::text as attributes
+       coalesce(links, '{}') as links, coalesce(media, '{}') as media,
+       (coalesce(attributes, '{}') || coalesce(c.attribute, '{}'))::text as attributes
 from ranked
+left join chat_file_attribute($1, stream, t, id) c on true
 where $6::boolean or rank = 1
 order by t, id, payload

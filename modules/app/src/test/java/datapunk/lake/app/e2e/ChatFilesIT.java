@@ -1,0 +1,134 @@
+package datapunk.lake.app.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which items came with a chat export, and who may read them. Each test has an account of its own. */
+@Tag("integrity")
+final class ChatFilesIT {
+    private static final List<String> IPHONE =
+            List.of(ChatArchives.PICTURE, "00000003-letter.txt", "Quince Cleo", "Quince party");
+    private static final String ACCOUNT = "(select max(shard_key) from account)";
+
+    private static LakeUnderTest lake;
+    private static LakeHttp http;
+    private static ChatArchives archives;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        http = new LakeHttp(lake);
+        archives = new ChatArchives(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        lake.close();
+    }
+
+    @BeforeEach
+    void switchAccount() {
+        lake.switchToNewAccount();
+    }
+
+    private static String upload(Path file) throws IOException {
+        return http.upload(new LakeHttp.Upload(file.getFileName().toString(), file))
+                .getString("id");
+    }
+
+    private static List<String> query(String sql) {
+        return lake.database()
+                .queryText("select array_to_string(array(" + sql + "), e'\\n')")
+                .lines()
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> listFiles(String account, String condition) {
+        return query("select distinct title from chat_file join stored_item using (shard_key, stream, t, id)"
+                + " where shard_key = " + account + " and " + condition);
+    }
+
+    private static List<String> listAttached(String conversation, String column) {
+        return query(
+                "select distinct i." + column + " from item m, attached_files(m.shard_key, m.parent, m.attributes) f,"
+                        + " item_shown(f.shard_key, f.stream, f.t, f.id) i where m.shard_key = " + ACCOUNT
+                        + " and m.title = '" + conversation + "'");
+    }
+
+    private static String moveToNewAccount() throws Exception {
+        Path export = Files.write(archives.folder().resolve("export.zip"), new MediaLake(lake).bytes("/api/export"));
+        lake.switchToNewAccount();
+        return upload(export);
+    }
+
+    @Test
+    void aMessageFindsTheFilesOfItsOwnExportAlsoInAnotherLake() throws Exception {
+        upload(archives.writeIphone());
+        upload(archives.writeAndroid("Eva"));
+        upload(archives.writeAndroid("Finn"));
+        assertEquals(IPHONE, listAttached("Ada", "title"));
+        assertEquals(List.of("Quince for Eva"), listAttached("Eva", "body"));
+
+        moveToNewAccount();
+        assertEquals(IPHONE, listAttached("Ada", "title"));
+        assertEquals(List.of("Quince for Eva"), listAttached("Eva", "body"));
+        assertEquals(List.of(), query("select title from item where attributes ? 'chatFile'"));
+    }
+
+    @Test
+    void ownFilesBesideAnExportAreNotPartOfItAndUndoLeavesNothing() throws IOException {
+        String id = upload(archives.writeMixed());
+        List<String> attached = List.of("1-x.jpg", "11_22_33_n.jpg", "lease.txt");
+        assertEquals(attached, listFiles(ACCOUNT, "true"));
+        assertEquals(attached, listFiles(ACCOUNT, "exclusive"));
+
+        lake.client.undo(id);
+        assertEquals(List.of(), query("select id from chat_file_source where shard_key = " + ACCOUNT));
+    }
+
+    @Test
+    void otherSourcesAreKnownInEitherOrderAndWithoutTheMessages() throws Exception {
+        String before = upload(archives.zip("camera.zip", "DCIM/mine.jpg", "09:11"));
+        upload(archives.writeIphone());
+        upload(archives.zip("drive.zip", "00000003-letter.txt", "Quince letter"));
+        assertEquals(List.of("Quince Cleo", "Quince party"), listFiles(ACCOUNT, "not elsewhere"));
+
+        lake.client.undo(before);
+        lake.client.remove("chats", Optional.empty());
+        String export = moveToNewAccount();
+        lake.awaitEnd(lake.client.reread(export, false, List.of()));
+        assertEquals(IPHONE, listFiles(ACCOUNT, "true"));
+        assertEquals(List.of("00000003-letter.txt"), listFiles(ACCOUNT, "elsewhere"));
+        assertEquals(List.of("00000003-letter.txt"), listFiles(ACCOUNT, "not exclusive"));
+    }
+
+    @Test
+    void withoutChatsADoubtfulFileIsPrivateButNotExclusive() throws IOException {
+        lake.switchTo(lake.localKey());
+        List<Path> files = List.of(
+                archives.writeIphone(),
+                archives.writeAndroid("Eva"),
+                archives.writeTelegramPages(),
+                archives.writeMixed());
+        lake.awaitEnd(lake.client.startImport(files, List.of("chats"), Map.of()));
+
+        List<String> others =
+                List.of("1-x.jpg", "11_22_33_n.jpg", "list.txt", "messages.html", "photo_1@03-05-2021_11-12-00.jpg");
+        assertEquals(Stream.concat(IPHONE.stream(), others.stream()).sorted().toList(), listFiles("1", "exclusive"));
+        assertEquals(List.of("lease.txt", "own-photo.jpg"), listFiles("1", "not exclusive"));
+    }
+}
