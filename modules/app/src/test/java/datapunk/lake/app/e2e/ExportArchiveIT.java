@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.store.schema.AccountTable;
+import datapunk.lake.store.schema.AccountTable.Export;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -33,20 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integrity")
 class ExportArchiveIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
-    private static final List<String> TABLES = List.of(
-            "block",
-            "series",
-            "item",
-            "hidden_item",
-            "item_day",
-            "stay",
-            "move",
-            "place",
-            "outlier",
-            "device_day",
-            "photo",
-            "correction",
-            "removed_item");
+    private static final List<String> TABLES = AccountTable.list(Export.EXPORTED, Export.DERIVED);
     private static final String EDITS = """
             {"corrections": [
               {"kind": "set-note", "subject": "day", "date": "2018-03-02", "text": "First"},
@@ -140,9 +129,12 @@ class ExportArchiveIT {
 
     /** The rows of the latest account, without what depends on the lake's own history. */
     private static List<String> rows(LakeUnderTest lake, String table) {
+        // A device arrives as a removed one, without its key and settings.
+        String ofDevice = table.equals("live_device") ? ",key_hash,key_expires,settings,removed,friends" : "";
         return lake.database()
                 .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (to_jsonb(x)"
-                        + " - '{shard_key,number,readings,uploads}'::text[])::text as r from " + table
+                        + " - '{shard_key,number,readings,uploads,created" + ofDevice + "}'::text[])::text as r from "
+                        + table
                         + " x where shard_key = (select max(shard_key) from account)) y")
                 .lines()
                 .toList();
@@ -158,6 +150,25 @@ class ExportArchiveIT {
                     table);
             assertEquals(expected.size(), actual.size(), table);
         }
+    }
+
+    private static List<String> listFilled(LakeUnderTest lake, AccountTable.Rule rule) {
+        return AccountTable.list(rule).stream()
+                .filter(table -> !rows(lake, table).isEmpty())
+                .toList();
+    }
+
+    /** Undoes all imports and edits. */
+    private static void assertDeletedWithRecords() {
+        var imported = new LakeHttp(target);
+        for (Object edit : imported.json("/api/corrections").getJsonArray("corrections")) {
+            imported.send(target.request("/api/corrections/" + ((JsonObject) edit).getString("id"))
+                    .DELETE());
+        }
+        target.client.imports().forEach(one -> target.client.undo(((JsonObject) one).getString("id")));
+        Await.until(
+                "the tables that go with the records are empty",
+                () -> listFilled(target, AccountTable.Deletion.WITH_RECORDS).isEmpty());
     }
 
     /** A town keeps the colour that was free when it first appeared. */
@@ -189,7 +200,10 @@ class ExportArchiveIT {
         target.switchToNewAccount();
         var imported = new LakeHttp(target);
         assertEquals(List.of(), problems(send(withOriginals.file())));
+        assertEquals(AccountTable.list(Export.EXPORTED), listFilled(source, Export.EXPORTED), "Each needs a row.");
+        target.settle();
         assertSameAsSource();
+        assertEquals(List.of(), listFilled(target, Export.OMITTED));
         for (String list : List.of("stays", "moves", "notes", "corrections")) {
             assertFalse(http.json("/api/" + list).getJsonArray(list).isEmpty(), list);
             assertEquals(withoutColours(http, list), withoutColours(imported, list));
@@ -200,7 +214,9 @@ class ExportArchiveIT {
         assertTrue(media.text(media.url("mail", "Kept") + "/original").contains("Apricot"));
 
         send(plain.file(), SAMPLES.resolve("vcf.vcf"), folder.resolve("mixed.zip"), folder.resolve("points.csv"));
+        target.settle();
         assertSameAsSource();
+        assertDeletedWithRecords();
     }
 
     /** The file must never change. A new format version gets a file of its own. */

@@ -269,4 +269,10 @@ class IsolationIT {
     void deletingAMemberLeavesNothingOfItAndChangesNothingOfTheOther() {
         new DeletionCheck(household, household.anna).run();
     }
+
+    @Test
+    @Order(21)
+    void aKeyReadsNoTableThatIsDeclaredOutOfItsReach() {
+        new KeyReachCheck(household, household.ben).run();
+    }
 }

@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What people call several kinds of observations. They choose by these words what an import leaves out and what is
- * removed. Each kind is in one group; {@link #CALENDAR} combines two of them.
+ * What people call several kinds of observations. They choose by these words what an import leaves out, what is
+ * exported or removed, and what an API key reads.
+ *
+ * <p>Each kind is in one group; {@link #CALENDAR} combines two of them.
  */
 public enum KindGroup {
     /** Where the person was: points, stays, ways, trips and saved places. */
@@ -39,9 +41,13 @@ public enum KindGroup {
     /** Settings, battery and apps of devices, and who used an account from where. */
     DEVICES;
 
+    /** All codes, for help texts. An annotation needs a constant, so a test keeps it complete. */
+    public static final String HELP = "places, health, photos, mail, chats, posts, appointments, contacts,"
+            + " calendar (appointments and contacts), web, documents, devices";
+
     private static final Set<KindGroup> CALENDAR_PARTS = Set.of(APPOINTMENTS, CONTACTS);
 
-    /** The group of a kind. */
+    /** The group of a kind. There is no default, because existing keys would read a new kind that nobody has placed. */
     public static KindGroup of(ObservationKind kind) {
         return switch (kind) {
             case FIX, STAY, MOVE, PATH, ACTIVITY_SAMPLE, PLACE, MEMORY -> PLACES;
@@ -54,7 +60,31 @@ public enum KindGroup {
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;
             case NOTE, DOCUMENT -> DOCUMENTS;
             case DEVICE_STATE, INSTALL, ACCESS, BATTERY, TEMPERATURE -> DEVICES;
-            default -> HEALTH;
+            case WORKOUT,
+                    SLEEP,
+                    MEASURE,
+                    HEART_RATE,
+                    RESTING_HEART_RATE,
+                    HEART_RATE_VARIABILITY,
+                    CADENCE,
+                    STEPS,
+                    DISTANCE,
+                    FLOORS,
+                    ACTIVE_ENERGY,
+                    RESTING_ENERGY,
+                    TOTAL_ENERGY,
+                    SPEED,
+                    ALTITUDE,
+                    POWER,
+                    WEIGHT,
+                    HEIGHT,
+                    BODY_FAT,
+                    BODY_TEMPERATURE,
+                    BLOOD_OXYGEN,
+                    SYSTOLIC_PRESSURE,
+                    DIASTOLIC_PRESSURE,
+                    BLOOD_GLUCOSE,
+                    RESPIRATION -> HEALTH;
         };
     }
 

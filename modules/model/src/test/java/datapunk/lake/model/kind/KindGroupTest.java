@@ -8,9 +8,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KindGroupTest {
+    @Test
+    void theHelpTextNamesEveryGroup() {
+        assertEquals(
+                Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.toSet()),
+                Set.of(KindGroup.HELP.replaceAll(" \\(.*\\)", "").split(", ", -1)));
+    }
+
     @Test
     void everyGroupHasAKindAndAllOfThemHaveAllKinds() {
         for (KindGroup group : KindGroup.values()) {

@@ -39,7 +39,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "sign_in_code");
 
     /** Tables whose rows are made again when they are missing, so that backups leave them out. */
-    public static final List<String> REGENERATED = List.of("media_state", "thumbnail");
+    public static final List<String> REGENERATED = AccountTable.list(AccountTable.Restore.REBUILT);
 
     public LakeContents {
         migrations = List.copyOf(migrations);

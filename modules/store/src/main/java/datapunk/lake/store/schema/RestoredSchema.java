@@ -66,6 +66,9 @@ public final class RestoredSchema {
         try (var renewal = connection.createStatement();
                 var places = connection.prepareStatement(Sql.of(RestoredSchema.class, "restored_elsewhere"))) {
             renewal.execute(Sql.of(RestoredSchema.class, "restored"));
+            for (String table : AccountTable.list(AccountTable.Restore.REVOKED)) {
+                renewal.execute("delete from " + table);
+            }
             places.setString(1, folderId);
             places.setString(2, folderIdBefore);
             places.execute();

@@ -2,6 +2,7 @@ package datapunk.lake.store.transfer;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.store.schema.AccountTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,6 +34,13 @@ public final class AccountTables {
             deleted += deleteRows(connection, owner, table);
         }
         return deleted;
+    }
+
+    /** Deletes an account's rows from the tables that are declared with a rule. */
+    static void deleteRows(Connection connection, Owner owner, AccountTable.Rule rule) throws SQLException {
+        for (String table : AccountTable.list(rule)) {
+            deleteRows(connection, owner, table);
+        }
     }
 
     /** Deletes an account's rows from one table, and returns their number. */

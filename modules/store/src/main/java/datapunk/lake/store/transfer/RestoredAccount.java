@@ -1,6 +1,8 @@
 package datapunk.lake.store.transfer;
 
 import datapunk.lake.model.Owner;
+import datapunk.lake.store.schema.AccountTable;
+import datapunk.lake.store.schema.AccountTable.Restore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -11,23 +13,6 @@ import java.util.Set;
  * been revoked since. The caller owns the transactions.
  */
 public final class RestoredAccount {
-    private static final String LOCKS = "original_lock";
-    private static final Set<String> ACCESS = Set.of(
-            CopyLayout.ACCOUNT,
-            "account_password",
-            "api_key",
-            "audit_entry",
-            "event",
-            "event_log",
-            "family_member",
-            "oidc_identity",
-            "privacy_zone",
-            "session",
-            "share_link",
-            "sign_in_code",
-            "webhook",
-            LOCKS);
-
     private final Statements backup;
     private final Statements lake;
     private final Owner owner;
@@ -68,13 +53,17 @@ public final class RestoredAccount {
 
     /** The tables in which the lake keeps its own rows. */
     public Set<String> keptTables() {
-        return exists ? ACCESS : Set.of(LOCKS);
+        return Set.copyOf(
+                exists
+                        ? AccountTable.list(Restore.CURRENT, Restore.CREDENTIAL, Restore.REVOKED, Restore.LOCAL)
+                        : AccountTable.list(Restore.LOCAL));
     }
 
     /** Revokes the credentials in the backup, and gives the account there this name and the lake's present devices. */
     public void prepareBackup(String name) throws SQLException {
         backup.execute("copy_unfence");
         backup.execute("restore_others", owner.shard()); // one of them may have had the name
+        AccountTables.deleteRows(backup.connection(), owner, Restore.CREDENTIAL);
         backup.execute("restore_revoke", owner.shard(), name);
         if (exists) {
             backup.execute(

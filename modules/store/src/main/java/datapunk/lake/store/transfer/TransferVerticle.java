@@ -10,6 +10,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.throttle.SqlThreads;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -131,8 +132,14 @@ public final class TransferVerticle extends VerticleBase {
         } catch (IOException e) {
             throw interrupted(e);
         }
-        statements.execute("move_arrive", asked.owner().shard(), asked.epoch(), places.store());
+        adaptRows(connection, asked.owner(), asked.epoch(), places.store());
         return Done.DONE;
+    }
+
+    /** Adapts the copied rows of an account to this lake, whose originals are at this place. */
+    static void adaptRows(Connection connection, Owner owner, long epoch, String place) throws SQLException {
+        AccountTables.deleteRows(connection, owner, AccountTable.Move.DROPPED);
+        new Statements(connection).execute("move_arrive", owner.shard(), epoch, place);
     }
 
     private static FaultException interrupted(IOException error) {

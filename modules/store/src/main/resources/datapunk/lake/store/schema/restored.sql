@@ -6,16 +6,7 @@ delete from change;
 update generation set gen = greatest(gen + 1, (extract(epoch from clock_timestamp()) * 1000)::bigint);
 insert into change (shard_key, gen, everything, days, cells) select shard_key, gen, true, '{}', '{}' from generation;
 update embedding_state set removals = greatest(removals + 1, extract(epoch from clock_timestamp()) * 1000);
--- Whoever was signed out since the backup stays out.
-delete from session;
-delete from sign_in_code;
--- The backup may hold keys and share links that were revoked since.
-delete from api_key;
-delete from share_link;
--- Members may have left the family map since.
-delete from family_member;
 -- Ids of events that were given since the backup are not given again, and nothing old is posted once more.
-delete from event;
 update webhook w set missed = missed + l.last - mark from event_log l where l.shard_key = w.shard_key;
 update event_log l
 set last = greatest(event_id(l, last) + 1, extract(epoch from clock_timestamp()) * 1000000), jump_numbers = '{}', jump_ids = '{}';

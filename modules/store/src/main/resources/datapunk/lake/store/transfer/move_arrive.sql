@@ -1,5 +1,5 @@
 -- Adapts a copied account to this lake. Its originals are now at this lake's place. Paths belong to the source, so
--- their place becomes one that no process reads. The members here are other people, so it is not on their family map.
+-- their place becomes one that no process reads.
 with asked (shard_key, epoch, place) as (
     values (?::int, ?::bigint, ?::text)
 ), imports as (
@@ -8,12 +8,6 @@ with asked (shard_key, epoch, place) as (
 ), media as (
     update media_source s set place = case when origin = 'path' then 'moved' else a.place end
     from asked a where s.shard_key = a.shard_key
-), folders as (
-    delete from watched_folder f using asked a where f.shard_key = a.shard_key
-), family as (
-    delete from family_member f using asked a where f.shard_key = a.shard_key
-), files as (
-    delete from watched_file f using asked a where f.shard_key = a.shard_key
 ), recorded as (
     insert into audit_entry (shard_key, action, actor) select shard_key, 'account-moved', 'administrator' from asked
 ), old_locks as (

@@ -1,12 +1,6 @@
--- Sessions, invitations, API keys and share links are already gone: see restored.sql.
+-- Revokes the credentials in rows that stay. AccountTable declares the tables whose rows are deleted.
 with asked (shard_key, name) as (
     values (?::int, ?::text)
-), webhooks as (
-    delete from webhook where shard_key = (select shard_key from asked)
-), passwords as (
-    delete from account_password where shard_key = (select shard_key from asked)
-), identities as (
-    delete from oidc_identity where shard_key = (select shard_key from asked)
 ), devices as (
     update live_device set removed = true, key_hash = null, key_expires = null, settings = settings || '{"secret": ""}'
     where shard_key = (select shard_key from asked)

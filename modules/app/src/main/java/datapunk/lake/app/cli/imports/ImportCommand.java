@@ -18,6 +18,7 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import io.vertx.core.json.JsonObject;
@@ -62,9 +63,8 @@ public final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND",
             description = {
-                "Skip these kinds of data (comma-separated): places, health, photos, mail, chats, posts, appointments,"
-                        + " contacts, calendar (appointments and contacts), web, documents, devices. To add them"
-                        + " later, import again without this option."
+                "Skip these kinds of data (comma-separated): " + KindGroup.HELP
+                        + ". To add them later, import again without this option."
             })
     private List<String> without = List.of();
 

@@ -6,6 +6,7 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -21,8 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {
             "Remove one kind of data, such as mail, and keep the rest.",
-            "Kinds: places, health, photos, mail, chats, posts, appointments, contacts, calendar (appointments and"
-                    + " contacts), web, documents, devices.",
+            "Kinds: " + KindGroup.HELP + ".",
             "To restore it, re-read the import: ${sys:lake.command:-./lake} reread ID --with KIND"
         })
 public final class RemoveCommand implements Callable<Integer> {

@@ -67,9 +67,7 @@ public final class KeysCommand implements Callable<Integer> {
                             paramLabel = "KIND",
                             split = ",",
                             required = true,
-                            description =
-                                    "The data that the key may read: all, or any of places, health, photos, mail, chats,"
-                                            + " posts, calendar, appointments, contacts, web, documents, devices.")
+                            description = "The data that the key may read: all, or any of " + KindGroup.HELP + ".")
                     List<String> kinds,
             @Option(
                             names = "--days",
