@@ -33,6 +33,16 @@ final class SecretNames {
     private static final Name[][] NAMES = new Name[128][];
 
     static {
+        // The first match counts, so names of two words come before their last word. A plus stands for the space.
+        add(
+                Secret.WORD,
+                "api+key api+keys secret+key access+key private+key shared+key client+secret api+secret pass+phrase"
+                        + " apischlüssel api+schlüssel");
+        add(
+                Secret.TOKEN,
+                "app+key application+key auth+key consumer+key encryption+key signing+key master+key security+key"
+                        + " network+key wifi+key wlan+key wpa+key wpa2+key license+key licence+key product+key"
+                        + " activation+key recovery+key recovery+code backup+code");
         add(Secret.LINE, "authorization cookie cookies");
         add(
                 Secret.WORD,
@@ -57,7 +67,7 @@ final class SecretNames {
         for (String word : words.split(" ")) {
             int bucket = bucket(word.charAt(word.length() - 1));
             List<Name> names = new ArrayList<>(NAMES[bucket] == null ? List.of() : List.of(NAMES[bucket]));
-            names.add(new Name(word, secret));
+            names.add(new Name(word.replace('+', ' '), secret));
             NAMES[bucket] = names.toArray(Name[]::new);
         }
     }

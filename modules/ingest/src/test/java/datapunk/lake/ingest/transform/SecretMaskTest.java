@@ -31,6 +31,33 @@ class SecretMaskTest {
         assertText("пароль: •••", "пароль: секрет");
     }
 
+    @Test
+    void aLabelCanHaveTwoWords() {
+        for (String label : List.of(
+                "API key",
+                "My api Key",
+                "Secret access key",
+                "Private key",
+                "Pre-shared key",
+                "Client secret",
+                "Licence key",
+                "Wi-Fi key",
+                "Recovery code",
+                "Access token",
+                "API-Schlüssel")) {
+            assertText(label + ": ••• for the shop", label + ": q7Zk29xWp4Lm for the shop");
+            assertText(label + " = '•••'", label + " = 'q7Zk29xWp4Lm'");
+            assertJson("{'" + label + "':'•••'}", "{'" + label + "':'q7Zk29xWp4Lm'}");
+        }
+        assertText("API key: •••", "API key: VALUE");
+        assertText("Your API key is •••.", "Your API key is q7Zk29xWp4Lm.");
+        assertEquals("•••", SecretMask.body("Weather API key", "q7Zk29xWp4Lm"));
+        assertLeft("API key: you can find it in the settings");
+        assertLeft("The API key is missing since 2021.");
+        assertLeft("Primary key: customer2021");
+        assertLeft("Master key: under the mat");
+    }
+
     /** Each of them would take hours if every word were followed to the end. */
     @Test
     void aTextFullOfWordsForSecretsIsReadOnce() throws ReflectiveOperationException {
