@@ -10,12 +10,14 @@ import java.util.UUID;
 /**
  * A file that contains media.
  *
+ * @param id stays the same when a restore or a move changes its place or path
  * @param place as in {@code import.place}
  * @param path its path or URL when it was scanned
  * @param key its key in the store of originals; empty unless the lake keeps the file
  * @param modified UTC milliseconds; 0 for a file that never changes
  */
-public record Source(Origin origin, String place, String path, String key, String name, long bytes, long modified) {
+public record Source(
+        UUID id, Origin origin, String place, String path, String key, String name, long bytes, long modified) {
     /** How the file got into the lake, the most reliable first. */
     public enum Origin {
         /** Copied out of an archive, or out of an upload that was deleted. */
@@ -32,10 +34,11 @@ public record Source(Origin origin, String place, String path, String key, Strin
         }
     }
 
-    /** A file that changes becomes another source. */
-    public UUID id() {
+    /** Describes a file that was just found or made. A file that changes becomes another source. */
+    public static Source create(
+            Origin origin, String place, String path, String key, String name, long bytes, long modified) {
         String identity = origin == Origin.PATH ? ItemRecord.key(place, path, bytes, modified) : origin.code() + key;
-        return new Sha256().add(identity).id();
+        return new Source(new Sha256().add(identity).id(), origin, place, path, key, name, bytes, modified);
     }
 
     /** What to call it in a message. */
@@ -46,6 +49,7 @@ public record Source(Origin origin, String place, String path, String key, Strin
     /** Reads the columns of {@code media_source}. */
     public static Source of(Row row) {
         return new Source(
+                row.getUUID("source_id"),
                 Origin.valueOf(row.getString("origin").toUpperCase(Locale.ROOT)),
                 row.getString("place"),
                 row.getString("source_path"),

@@ -119,7 +119,7 @@ final class CopyWriter implements Closeable {
         Map<List<Object>, JsonObject> locations = new LinkedHashMap<>();
         for (Pending one : pending) {
             String key = OriginalKey.of(owner, new Sha256().add(one.file()).hex());
-            var source = new Source(
+            var source = Source.create(
                     one.origin(), workspace.storePlace(), store.location(key), key, "", Files.size(one.file()), 0);
             if (files.putIfAbsent(source, one.file()) != null) {
                 Files.delete(one.file());

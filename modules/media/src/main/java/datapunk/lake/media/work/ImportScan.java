@@ -137,7 +137,7 @@ final class ImportScan {
         try {
             Optional<StoredObject> file = workspace.sources().find(input.path(), input.key());
             complete &= file.isPresent();
-            return file.map(now -> new Source(
+            return file.map(now -> Source.create(
                     uploaded ? Source.Origin.UPLOAD : Source.Origin.PATH,
                     place,
                     input.path(),

@@ -1,6 +1,6 @@
 -- The next locations to copy out of a source ($2), after entry $3 and start $4.
 -- $5: only those that are packed. $6: also those that have a copy.
-select f.*, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
+select f.*, s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
 from media_file f
 join media_source s on s.shard_key = f.shard_key and s.id = f.source
 where f.shard_key = $1 and f.source = $2 and (f.entry, f.start) > ($3::bigint, $4::bigint)

@@ -1,5 +1,5 @@
 -- The copies that hold a deleted email, or the position of a photo ($2) from a deleted period.
-select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
+select s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
 from media_source s
 where s.shard_key = $1 and s.origin = 'copy' and (s.dirty or s.id in (
     select f.source from media_file f

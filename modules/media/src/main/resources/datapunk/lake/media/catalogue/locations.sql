@@ -1,6 +1,6 @@
 -- $2: an item. $3: the time in its ID, which tells apart emails with one Message-ID, and is shifted in the IDs of emails
 -- without a time zone. is_shown: it has the version of the email that the lake shows.
-select f.*, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
+select f.*, s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
 from (
     select f.*, rank() over (order by d.distance),
            case when f.digest is null then false

@@ -1,5 +1,5 @@
 -- The uploads whose media must be saved before they are deleted. $2: the places that this process can read.
-select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified, u.previews, u.place = any ($2::text[]) as reachable
+select s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified, u.previews, u.place = any ($2::text[]) as reachable
 from media_unsaved() u
 join media_source s on s.shard_key = u.shard_key and s.key = u.key and s.key <> '' and s.origin = 'upload'
 where u.shard_key = $1

@@ -56,7 +56,7 @@ public final class RestoredSchema {
     }
 
     /**
-     * Gives the lake a new identity for caches, ends all sessions, and lets imports find their uploaded originals. Commits.
+     * Gives the lake a new identity for caches, revokes access, and assigns its files to this data folder. Commits.
      *
      * @param folderIdBefore id of the data folder that was backed up
      * @param folderId id of the data folder that has the originals now

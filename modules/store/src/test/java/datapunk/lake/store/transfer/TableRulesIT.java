@@ -37,7 +37,7 @@ class TableRulesIT {
                         else '2' end), ',')) as statement
                 from information_schema.columns
                 where table_schema = current_schema() and table_name = any ('{%s}') and is_identity = 'NO'
-                  and (is_nullable = 'NO' and column_default is null or column_name in ('shard_key', 'place'))
+                  and (is_nullable = 'NO' and column_default is null or column_name in ('shard_key', 'place', 'given'))
                 group by table_name) s
             """;
 
@@ -62,6 +62,15 @@ class TableRulesIT {
                 .toList();
     }
 
+    private void assertNoRowNamesTheOldFolder() {
+        for (String table : DECLARED) {
+            assertEquals(
+                    "0",
+                    database.queryText("select count(*) from " + table + " r where to_jsonb(r) ->> 'place' = 'old'"),
+                    table);
+        }
+    }
+
     @Test
     void everyTableWithAShardKeyIsDeclared() throws SQLException {
         try (Connection connection = database.connect()) {
@@ -76,6 +85,7 @@ class TableRulesIT {
         fillTables();
         try (Connection connection = database.connect()) {
             RestoredSchema.adopt(connection, "old", "new");
+            assertNoRowNamesTheOldFolder();
             assertEquals(AccountTable.list(Restore.REVOKED), listEmptyTables());
 
             new RestoredAccount(connection, connection, ANNA, false).prepareBackup("Anna");
@@ -93,5 +103,6 @@ class TableRulesIT {
             connection.commit();
         }
         assertEquals(AccountTable.list(AccountTable.Move.DROPPED), listEmptyTables());
+        assertNoRowNamesTheOldFolder();
     }
 }
