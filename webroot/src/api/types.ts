@@ -25,6 +25,8 @@ export interface Summary {
   days: number
   bounds: Bounds | null
   features: Record<string, number>
+  /** How many of the memories in `features` are albums. */
+  albums?: number
   sources: { feed: string; fixes: number }[]
   countries: number
   sample: boolean

@@ -4,7 +4,7 @@
   import type { Ledger } from '../api/types'
   import { bytes, dateTime } from '../logic/format'
   import { observationsOf } from '../logic/handover'
-  import { kindCounts, separateKinds } from '../logic/kinds'
+  import { kindCounts, moveAlbumsToMedia, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { imports } from '../state/imports.svelte'
@@ -26,7 +26,8 @@
   const unread = $derived(ledger.files.filter(isUnreadEntry))
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */
-  const parts = $derived(kindCounts(kinds.all, observationsOf(ledger.files)).filter((k) => k.count || separateKinds(ledger.without).includes(k.name)))
+  const albums = $derived(ledger.files.reduce((sum, file) => sum + (file.elements['albums'] ?? 0), 0))
+  const parts = $derived(kindCounts(kinds.all, moveAlbumsToMedia(observationsOf(ledger.files), albums)).filter((k) => k.count || separateKinds(ledger.without).includes(k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {

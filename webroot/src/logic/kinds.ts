@@ -15,6 +15,13 @@ export const kindCounts = (kinds: Kind[], observations: Record<string, number>):
     count: codes.reduce((sum, code) => sum + (code === 'activity_sample' && observations['fix'] ? 0 : (observations[code] ?? 0)), 0),
   }))
 
+/** Counts some of the memories as media, because albums are left out and removed with the photos. */
+export function moveAlbumsToMedia(observations: Record<string, number>, albums: number): Record<string, number> {
+  const memories = observations['memory'] ?? 0
+  const moved = Math.min(albums, memories)
+  return { ...observations, memory: memories - moved, media: (observations['media'] ?? 0) + moved }
+}
+
 /** The name of a kind of data for people. */
 export const kindName = (name: string): string => w.add.kinds[name]?.name ?? name
 

@@ -5,7 +5,7 @@
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../logic/format'
   import { matterOf } from '../logic/health'
-  import { kindCounts } from '../logic/kinds'
+  import { kindCounts, moveAlbumsToMedia } from '../logic/kinds'
   import { yearOf } from '../logic/life'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
@@ -85,7 +85,7 @@
       return town ? [{ town, years: s.years(yearOf(h.from), h.to >= (life?.lastLocated ?? Infinity) ? undefined : yearOf(h.to)) }] : []
     })
   })
-  const held = $derived(lake.summary ? kindCounts(kinds.all, { ...lake.summary.features, fix: lake.summary.fixes }).filter((k) => k.count) : [])
+  const held = $derived(lake.summary ? kindCounts(kinds.all, moveAlbumsToMedia({ ...lake.summary.features, fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.count) : [])
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
 </script>

@@ -273,7 +273,7 @@ export const add: typeof import('./en-add').add = {
   kinds: {
     places: { name: 'Standortdaten', within: 'Standortdaten', about: 'Punkte, Aufenthalte, Routen und Reisen' },
     health: { name: 'Gesundheit', within: 'Gesundheitsdaten', about: 'Schritte, Puls, Schlaf und Trainings' },
-    photos: { name: 'Fotos', within: 'Fotos', about: 'Fotos und Videos' },
+    photos: { name: 'Fotos', within: 'Fotos', about: 'Fotos, Videos und Alben' },
     mail: { name: 'E-Mails', within: 'E-Mails', about: 'E-Mails und Kommentare' },
     chats: { name: 'Chats', within: 'Chats', about: 'Chatnachrichten, SMS und Anrufe' },
     posts: { name: 'Beiträge', within: 'Beiträge', about: 'Beiträge auf X, Facebook und Instagram' },

@@ -277,7 +277,7 @@ export const add = {
   kinds: {
     places: { name: 'Location records', within: 'location records', about: 'Points, stays, routes and trips' },
     health: { name: 'Health', within: 'health data', about: 'Steps, heart rate, sleep and workouts' },
-    photos: { name: 'Photos', within: 'photos', about: 'Photos and videos' },
+    photos: { name: 'Photos', within: 'photos', about: 'Photos, videos and albums' },
     mail: { name: 'Emails', within: 'emails', about: 'Emails and comments' },
     chats: { name: 'Chats', within: 'chats', about: 'Chat messages, SMS and calls' },
     posts: { name: 'Posts', within: 'posts', about: 'Posts on X, Facebook and Instagram' },

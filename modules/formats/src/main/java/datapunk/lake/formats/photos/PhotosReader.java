@@ -16,6 +16,7 @@ import datapunk.lake.model.Feed.Precision;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.media.TakeoutAlbums;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * address, or else by its name and time, so that it is one although it lies in a year and in albums too.
  */
 public final class PhotosReader implements FormatReader {
-    private static final Feed FEED = new Feed("google.photos", Precision.SECOND, false);
+    private static final Feed FEED = new Feed(TakeoutAlbums.FEED, Precision.SECOND, false);
     private static final String TAKEN = "photoTakenTime";
     private static final String ALBUM = "albumData";
     private static final String PLACE = "geoData";
@@ -90,7 +91,7 @@ public final class PhotosReader implements FormatReader {
         JsonElement element = new JsonDocument().read(content.bytes());
         JsonTree tree = element.tree();
         boolean photo = tree.get(TAKEN).isPresent();
-        sink.count(photo ? "photos" : "albums");
+        sink.count(photo ? "photos" : TakeoutAlbums.ELEMENT);
         if (element.rejectReason().isPresent()) {
             sink.reject(element.rejectReason().get(), "", 0, element.fragment());
         } else if (photo) {

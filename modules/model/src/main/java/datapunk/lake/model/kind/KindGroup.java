@@ -1,6 +1,7 @@
 package datapunk.lake.model.kind;
 
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.media.TakeoutAlbums;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -20,7 +21,7 @@ public enum KindGroup {
     PLACES,
     /** What the body did: steps, heart, sleep, workouts and all other measurements. */
     HEALTH,
-    /** Pictures, films and sounds. */
+    /** Pictures, films, sounds and albums. */
     PHOTOS,
     /** Emails and comments. */
     MAIL,
@@ -105,6 +106,11 @@ public enum KindGroup {
         return Arrays.stream(values())
                 .filter(group -> group.code().equals(code))
                 .findAny();
+    }
+
+    /** The kind whose group has the records of this kind and source: their own, except that albums go with photos. */
+    public static ObservationKind selectAs(ObservationKind kind, String feed) {
+        return TakeoutAlbums.isAlbum(kind, feed) ? ObservationKind.MEDIA : kind;
     }
 
     /** All kinds of these groups. */

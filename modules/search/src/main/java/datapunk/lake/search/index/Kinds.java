@@ -3,6 +3,7 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.media.TakeoutAlbums;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -36,19 +37,28 @@ public final class Kinds {
     public static final String LISTENING = "listening";
 
     /** How many numbers there are. */
-    public static final int COUNT = TRIP + 2;
+    public static final int COUNT = TRIP + 3;
 
     private static final int AUDIO = TRIP + 1;
+
+    /** Albums have the kind {@code memory}, but belong to photos. */
+    private static final int ALBUM = TRIP + 2;
 
     private Kinds() {}
 
     /** The code of the kind with a number. */
     public static String code(int number) {
+        if (number == ALBUM) {
+            return ObservationKind.MEMORY.code();
+        }
         return number == AUDIO ? ObservationKind.WATCH.code() : CODES.get(number);
     }
 
     /** The number of a record's kind. */
     public static int of(FeedItem item) {
+        if (TakeoutAlbums.isAlbum(item.kind(), item.feed())) {
+            return ALBUM;
+        }
         if (item.isAudio()) {
             return AUDIO;
         }
@@ -57,10 +67,12 @@ public final class Kinds {
 
     /** The kinds of some groups. */
     public static long of(Collection<KindGroup> groups) {
+        long trips = groups.contains(KindGroup.PLACES) ? 1L << TRIP : 0;
+        long albums = groups.contains(KindGroup.PHOTOS) ? 1L << ALBUM : 0;
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)
                 .mapToLong(kind -> mask(ITEMS.indexOf(kind)))
-                .reduce(groups.contains(KindGroup.PLACES) ? 1L << TRIP : 0, (a, b) -> a | b);
+                .reduce(trips | albums, (a, b) -> a | b);
     }
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
@@ -69,7 +81,7 @@ public final class Kinds {
             return 1L << AUDIO;
         }
         return CODES.contains(code)
-                ? mask(CODES.indexOf(code))
+                ? mask(CODES.indexOf(code)) | (code.equals(code(ALBUM)) ? 1L << ALBUM : 0)
                 : of(KindGroup.of(code).stream().toList());
     }
 

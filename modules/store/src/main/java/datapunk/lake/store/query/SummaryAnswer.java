@@ -71,10 +71,13 @@ final class SummaryAnswer {
             out.writeEndArray();
         }
         out.writeObjectFieldStart("features");
+        long albums = 0;
         for (Row kind : snapshot.rows("kinds")) {
             out.writeNumberField(kind.getString(0), kind.getLong(1));
+            albums += kind.getLong(2);
         }
         out.writeEndObject();
+        out.writeNumberField("albums", albums);
         sources(out);
         out.writeNumberField("countries", OverviewAnswer.countCountries(snapshot, row.getInteger(3)));
         out.writeBooleanField("sample", row.getBoolean(4));
