@@ -65,6 +65,11 @@ final class DamageTrackingSink implements Sink {
     }
 
     @Override
+    public void addAreas(List<String> lines) {
+        sink.addAreas(lines);
+    }
+
+    @Override
     public void assumed(String sentence) {
         sink.assumed(sentence);
     }

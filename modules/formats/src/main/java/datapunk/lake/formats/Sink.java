@@ -53,4 +53,9 @@ public interface Sink {
     default void edits(List<String> lines) {
         partial("The edits in this file cannot be imported here.");
     }
+
+    /** Like {@link #edits}, for the privacy zones or geofences of a lake's export. */
+    default void addAreas(List<String> lines) {
+        partial("The privacy zones or geofences in this file cannot be imported here.");
+    }
 }

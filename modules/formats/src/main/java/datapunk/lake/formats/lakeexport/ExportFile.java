@@ -2,7 +2,9 @@ package datapunk.lake.formats.lakeexport;
 
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.export.ExportLayout;
+import datapunk.lake.model.media.TakeoutAlbums;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,6 +23,11 @@ final class ExportFile {
     private static final int MAX_UNKNOWN = 10;
     private static final String AGAIN = " Export it again.";
     private static final String ALTERED = "This file of the export was altered or damaged: ";
+
+    /** What the user has drawn. Format 1 declares these files as derived, so only their names identify them. */
+    private static final Set<String> AREA_FILES = Set.of(ExportLayout.PRIVACY_ZONES, ExportLayout.GEOFENCES);
+
+    private static final String AREAS = "areas";
 
     private final Content content;
     private final Sink sink;
@@ -73,6 +80,9 @@ final class ExportFile {
         if (!Set.of("records", "edits", "derived", "manifest").contains(kind)) {
             throw new LineFields.InvalidField("content");
         }
+        if (kind.equals("derived") && AREA_FILES.contains(content.name())) {
+            kind = AREAS;
+        }
         boolean more = lines.next();
         for (; more && !lines.startsWith(FRAME_BYTES); more = lines.next()) {
             count++;
@@ -91,6 +101,8 @@ final class ExportFile {
         }
         if (kind.equals("edits") && !held.isEmpty()) {
             sink.edits(held);
+        } else if (kind.equals(AREAS)) {
+            sink.addAreas(held);
         }
         return findMissing(kind.equals("manifest") ? listedFiles() : List.of(ExportLayout.MANIFEST));
     }
@@ -99,6 +111,7 @@ final class ExportFile {
         return switch (kind) {
             case "records" -> " Its readable records were imported; undo the import to remove them.";
             case "edits" -> " None of its edits were imported.";
+            case AREAS -> " None of its privacy zones or geofences were imported.";
             default -> "";
         };
     }
@@ -142,7 +155,12 @@ final class ExportFile {
         }
         try {
             var fields = LineFields.parse(lines.bytes());
-            sink.record(ExportedRecords.read(fields, lines.position()));
+            var record = ExportedRecords.read(fields, lines.position());
+            if (record instanceof ItemRecord item
+                    && TakeoutAlbums.isAlbum(item.kind(), item.feed().name())) {
+                sink.count(TakeoutAlbums.ELEMENT);
+            }
+            sink.record(record);
             for (String name : fields.remaining()) {
                 if (unknownFields.size() < MAX_UNKNOWN) {
                     unknownFields.add(name.substring(0, Math.min(name.length(), 40)));

@@ -27,7 +27,8 @@ public final class LakeExportReader implements FormatReader {
         return new FormatDescription(
                 "Datapunk Lake export",
                 "the ZIP file of a whole account, or the NDJSON file of one kind, from a lake's export",
-                "points, measurements and items with their original sources, edits, notes, and hidden and deleted marks",
+                "points, measurements and items with their original sources, edits, notes, hidden and deleted marks,"
+                        + " privacy zones and geofences",
                 "the exported timeline, which is derived again");
     }
 

@@ -184,6 +184,22 @@ final class ContentSink implements Sink {
         }
     }
 
+    @Override
+    public void addAreas(List<String> lines) {
+        if (isReread) { // The user may have deleted some since.
+            assumed("Re-reading does not add privacy zones or geofences. To add them, undo the import and repeat it.");
+            return;
+        }
+        try {
+            ExportedAreas areas = ExportedAreas.parse(lines);
+            retrier.ask(() -> new AreaImport(bus, origin.owner()).addMissing(areas))
+                    .ifPresent(this::assumed);
+        } catch (FaultException e) {
+            partial("Not all privacy zones or geofences of this file were imported. "
+                    + e.fault().detail());
+        }
+    }
+
     /** Why the content is incomplete, if its reader reported damage. */
     Optional<String> partial() {
         return partial;

@@ -13,6 +13,12 @@ public final class ExportLayout {
     /** The last file, which lists the others. */
     public static final String MANIFEST = "manifest.ndjson";
 
+    /** The file of the geofences. */
+    public static final String GEOFENCES = "geofences.ndjson";
+
+    /** The file of the privacy zones. */
+    public static final String PRIVACY_ZONES = "privacy-zones.ndjson";
+
     /** The folder of the originals, which is also the format of their line in an import report. */
     public static final String ORIGINALS = "lake-originals";
 

@@ -54,7 +54,8 @@ public final class ZoneTable {
                         centre.lat(),
                         fields.radius().orElse(PrivacyZone.MIN_RADIUS),
                         fields.enabled().orElse(true),
-                        MAX_ZONES)
+                        MAX_ZONES,
+                        asked.home())
                 .compose(ids -> find(asked.owner(), ids.stream().findAny().orElseThrow(TOO_MANY::exception)));
     }
 

@@ -8,8 +8,8 @@ import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.export.ListPages;
 import datapunk.lake.web.export.RecordFormat;
@@ -44,12 +44,14 @@ final class AccountArchive {
     /** Writes it, with the originals in this store if there is one. Edits come first, so an import obeys them. */
     void write(Optional<OriginalStore> store) throws IOException {
         var source = new RecordSource(bus, progress, Period.ALWAYS);
-        progress.expect(source.count(Set.of(ObservationKind.values())), 0);
+        progress.expect(source.count(_ -> true), 0);
         Optional<ArchiveOriginals> originals = store.map(found -> new ArchiveOriginals(bus, progress, zip, found));
         if (originals.isPresent()) {
             originals.get().count();
         }
         writeEdits();
+        writePrivacyZones(); // before the records, so that a truncated export protects what it has
+        writeGeofences();
         for (RecordShape shape : RecordShape.values()) {
             writeRecords(shape.code(), source, shape, ExportApi.Versions.ALL);
         }
@@ -57,8 +59,6 @@ final class AccountArchive {
         for (LifePart part : TIMELINE) {
             zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
         }
-        writeGeofences();
-        writePrivacyZones();
         if (originals.isPresent()) {
             originals.get().write();
         }
@@ -67,7 +67,15 @@ final class AccountArchive {
 
     private void writeRecords(String name, RecordSource source, RecordShape shape, ExportApi.Versions versions)
             throws IOException {
-        zip.add(name + ".ndjson", "records", out -> source.write(shape.kinds(), versions, RecordFormat.NDJSON, out));
+        zip.add(
+                name + ".ndjson",
+                "records",
+                out -> source.write(
+                        stream -> RecordShape.of(stream.kind()) == shape,
+                        Set.of(shape),
+                        versions,
+                        RecordFormat.NDJSON,
+                        out));
     }
 
     /** An import holds a file of edits in memory until its checksum is verified, so each page is a file. */
@@ -84,7 +92,7 @@ final class AccountArchive {
                 .await();
         if (!all.geofences().isEmpty()) {
             zip.add(
-                    "geofences.ndjson",
+                    ExportLayout.GEOFENCES,
                     "derived",
                     List.of(GeofenceJson.encodeGeoJson(all.geofences()).toString()));
         }
@@ -98,15 +106,22 @@ final class AccountArchive {
                         || !zone.enabled()
                         || !zone.home())
                 .map(zone -> JsonObject.of(
-                                "name", zone.name(),
-                                "lon", zone.lon(),
-                                "lat", zone.lat(),
-                                "radius", zone.radius(),
-                                "enabled", zone.enabled())
+                                "name",
+                                zone.name(),
+                                "lon",
+                                zone.lon(),
+                                "lat",
+                                zone.lat(),
+                                "radius",
+                                zone.radius(),
+                                "enabled",
+                                zone.enabled(),
+                                "home",
+                                zone.home())
                         .encode())
                 .toList();
         if (!lines.isEmpty()) {
-            zip.add("privacy-zones.ndjson", "derived", lines);
+            zip.add(ExportLayout.PRIVACY_ZONES, "derived", lines);
         }
     }
 

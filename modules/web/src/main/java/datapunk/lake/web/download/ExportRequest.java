@@ -3,6 +3,7 @@ package datapunk.lake.web.download;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
@@ -32,6 +33,12 @@ sealed interface ExportRequest {
         @Override
         public String extension() {
             return format.code();
+        }
+
+        /** Whether it includes a stream. A group of kinds also selects by source. */
+        boolean includes(ExportApi.StreamSize stream) {
+            return kinds.contains(
+                    KindGroup.of(name).isPresent() ? KindGroup.selectAs(stream.kind(), stream.feed()) : stream.kind());
         }
     }
 

@@ -14,6 +14,7 @@ import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
 import datapunk.lake.web.export.ListPages;
+import datapunk.lake.web.export.RecordShape;
 import datapunk.lake.web.response.ResponseStream;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Context;
@@ -136,8 +137,13 @@ public final class ExportRoutes {
                 response.putHeader(HttpHeaders.CONTENT_TYPE, records.format().mediaType());
                 stream(ctx, permit, (progress, out) -> {
                     var source = new RecordSource(bus, progress, records.period());
-                    progress.expect(source.count(records.kinds()), 0);
-                    source.write(records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
+                    progress.expect(source.count(records::includes), 0);
+                    source.write(
+                            records::includes,
+                            RecordShape.of(records.kinds()),
+                            ExportApi.Versions.SHOWN,
+                            records.format(),
+                            out);
                 });
             }
             case ExportRequest.Archive(boolean withOriginals) -> {

@@ -4,7 +4,6 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Observation;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.export.RecordColumns;
 import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.export.RecordShape;
@@ -15,6 +14,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The records of an account in a period. Blocks; for one virtual thread. */
 final class RecordSource {
@@ -32,22 +32,25 @@ final class RecordSource {
     }
 
     /** The number of stored versions on the days of the period, which is at least what an export has. */
-    long count(Set<ObservationKind> kinds) {
-        return streams(kinds).stream().mapToLong(ExportApi.StreamSize::records).sum();
+    long count(Predicate<ExportApi.StreamSize> wanted) {
+        return streams(wanted).stream().mapToLong(ExportApi.StreamSize::records).sum();
     }
 
-    private List<ExportApi.StreamSize> streams(Set<ObservationKind> kinds) {
-        return contents.streams().stream()
-                .filter(stream -> kinds.contains(stream.kind()))
-                .toList();
+    private List<ExportApi.StreamSize> streams(Predicate<ExportApi.StreamSize> wanted) {
+        return contents.streams().stream().filter(wanted).toList();
     }
 
     /** Writes a whole file, and returns the number of its records. */
-    long write(Set<ObservationKind> kinds, ExportApi.Versions versions, RecordFormat format, OutputStream out)
+    long write(
+            Predicate<ExportApi.StreamSize> wanted,
+            Set<RecordShape> shapes,
+            ExportApi.Versions versions,
+            RecordFormat format,
+            OutputStream out)
             throws IOException {
-        RecordWriter writer = format.open(out, RecordShape.of(kinds), new RecordColumns(contents.devices()));
+        RecordWriter writer = format.open(out, shapes, new RecordColumns(contents.devices()));
         long written = 0;
-        for (ExportApi.StreamSize stream : streams(kinds)) {
+        for (ExportApi.StreamSize stream : streams(wanted)) {
             List<Observation> page = read(stream, versions, Optional.empty()).await();
             while (!page.isEmpty()) {
                 Future<List<Observation>> next = read(stream, versions, Optional.of(page.getLast()));

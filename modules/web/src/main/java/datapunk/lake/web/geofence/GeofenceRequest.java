@@ -1,9 +1,10 @@
 package datapunk.lake.web.geofence;
 
-import static datapunk.lake.web.geofence.GeoJsonShapes.invalid;
+import static datapunk.lake.bus.store.geofence.GeoJsonShapes.invalid;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.geofence.GeoJsonShapes;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.Geofence.Draft;
 import datapunk.lake.model.Shape;

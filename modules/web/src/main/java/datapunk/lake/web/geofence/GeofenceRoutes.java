@@ -9,6 +9,7 @@ import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.geofence.GeoJsonShapes;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Geofences;

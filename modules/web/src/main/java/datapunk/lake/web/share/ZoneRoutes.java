@@ -44,7 +44,7 @@ public final class ZoneRoutes {
         if (fields.name().orElse("").isEmpty() || fields.centre().isEmpty()) {
             throw BodyFields.malformed("A privacy zone needs a name, lon and lat.");
         }
-        bus.ask(ZoneApi.CREATE, new ZoneApi.CreateZone(Caller.of(ctx).owner(), fields))
+        bus.ask(ZoneApi.CREATE, new ZoneApi.CreateZone(Caller.of(ctx).owner(), fields, false))
                 .onComplete(zone -> send(ctx, 201, describe(zone)), ctx::fail);
     }
 

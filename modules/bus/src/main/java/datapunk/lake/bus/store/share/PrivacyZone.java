@@ -28,4 +28,7 @@ public record PrivacyZone(
     public static final int MIN_RADIUS = 200;
 
     public static final int MAX_RADIUS = 5000;
+
+    /** The middle of a home drifts as points are added. Within this distance it is the same home; metres. */
+    public static final int SAME_HOME = 100;
 }

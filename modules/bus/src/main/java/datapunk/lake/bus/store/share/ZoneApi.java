@@ -49,8 +49,8 @@ public final class ZoneApi {
     public record ZoneFields(
             Optional<String> name, Optional<Centre> centre, Optional<Integer> radius, Optional<Boolean> enabled) {}
 
-    /** Asks to add a zone. */
-    public record CreateZone(Owner owner, ZoneFields fields) implements BusMessage {}
+    /** Asks to add a zone. That of a home takes the place of the home's default zone. */
+    public record CreateZone(Owner owner, ZoneFields fields, boolean home) implements BusMessage {}
 
     /** Asks to change a zone. */
     public record UpdateZone(Owner owner, UUID id, ZoneFields fields) implements BusMessage {}

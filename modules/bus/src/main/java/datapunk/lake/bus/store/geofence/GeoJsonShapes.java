@@ -1,10 +1,8 @@
-package datapunk.lake.web.geofence;
+package datapunk.lake.bus.store.geofence;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.model.Shape;
-import datapunk.lake.web.api.Params;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -15,13 +13,13 @@ import org.locationtech.jts.geom.LinearRing;
 import org.locationtech.jts.geom.Polygon;
 
 /** Reads the GeoJSON geometries (RFC 7946) that can be geofences. */
-final class GeoJsonShapes {
+public final class GeoJsonShapes {
     private static final GeometryFactory FACTORY = new GeometryFactory();
 
     private GeoJsonShapes() {}
 
     /** Reads a Point, Polygon or MultiPolygon. Altitudes are not used. */
-    static Shape read(@Nullable Object geometry) {
+    public static Shape read(@Nullable Object geometry) {
         if (geometry instanceof JsonObject json && json.getValue("type") instanceof String type) {
             return read(type, json.getValue("coordinates"));
         }
@@ -38,8 +36,8 @@ final class GeoJsonShapes {
                                 .map(GeoJsonShapes::readPolygon)
                                 .toArray(Polygon[]::new));
                     default ->
-                        throw invalid("A geofence must be a Point, Polygon or MultiPolygon, not a " + Params.brief(type)
-                                + ".");
+                        throw invalid("A geofence must be a Point, Polygon or MultiPolygon, not a "
+                                + (type.length() <= 40 ? type : type.substring(0, 40) + "…") + ".");
                 });
     }
 
@@ -79,7 +77,8 @@ final class GeoJsonShapes {
         throw invalid("The coordinates of a polygon must be an array of rings, and a ring an array of positions.");
     }
 
-    static FaultException invalid(String cause) {
+    /** Creates the fault for a name or shape that cannot be accepted. */
+    public static FaultException invalid(String cause) {
         return Fault.user(Geofence.INVALID, cause).exception();
     }
 }
