@@ -51,10 +51,15 @@ public record ItemRecord(
 
     /** The {@link Item#id} that this record gets. */
     public UUID id() {
-        return KnownItem.id(key).orElseGet(this::hashKey);
+        return id(feed, key);
     }
 
-    private UUID hashKey() {
+    /** The ID of the item or parent with this key. */
+    public static UUID id(Feed feed, String key) {
+        return KnownItem.id(key).orElseGet(() -> hashKey(feed, key));
+    }
+
+    private static UUID hashKey(Feed feed, String key) {
         var hash = new Sha256();
         for (String part : List.of(feed.name(), key)) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);

@@ -133,7 +133,8 @@ class ExportArchiveIT {
         String ofDevice = table.equals("live_device") ? ",key_hash,key_expires,settings,removed,friends" : "";
         return lake.database()
                 .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (to_jsonb(x)"
-                        + " - '{shard_key,number,readings,uploads,created" + ofDevice + "}'::text[])::text as r from "
+                        + " - '{shard_key,number,readings,contents,uploads,created" + ofDevice
+                        + "}'::text[])::text as r from "
                         + table
                         + " x where shard_key = (select max(shard_key) from account)) y")
                 .lines()

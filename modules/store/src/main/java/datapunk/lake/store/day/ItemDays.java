@@ -138,6 +138,27 @@ public final class ItemDays implements StoredDays<ItemTable> {
         return remaining;
     }
 
+    /** The readings that have an item, in any version. @param time its stored time, or {@code Long.MIN_VALUE} */
+    public Set<UUID> findReadings(long time, UUID id) throws SQLException {
+        int day = day(time);
+        Set<UUID> readings = new HashSet<>();
+        for (DaySlice<ItemTable> slice : contents(List.of(day)).values()) {
+            var supported = new Supports(connection, shard, stream.id())
+                    .of(Map.of(day, slice.size()))
+                    .getOrDefault(day, Map.of());
+            for (int row = slice.from(); row < slice.to(); row++) {
+                int index = row - slice.from();
+                if (slice.table().id(row).equals(id)
+                        && (day == DayTable.TIMELESS || slice.table().time(row) == time)) {
+                    supported.entrySet().stream()
+                            .filter(one -> one.getValue().bitmap().contains(index))
+                            .forEach(one -> readings.add(one.getKey()));
+                }
+            }
+        }
+        return readings;
+    }
+
     /** The day of an item time; {@code Long.MIN_VALUE} is the time of items that have none. */
     public static int day(long millis) {
         return millis == Long.MIN_VALUE ? DayTable.TIMELESS : (int) Math.floorDiv(millis, Fix.DAY);

@@ -3,6 +3,7 @@ package datapunk.lake.store.day;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import datapunk.lake.model.FormerPeriod;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.MapLinks;
 import datapunk.lake.model.ObservationKind;
@@ -158,6 +159,7 @@ public final class PositionRedactor {
             String name = parser.currentName();
             JsonToken token = parser.nextToken();
             if (POSITION_NAME.matcher(name).matches()
+                    || name.equals(FormerPeriod.ATTRIBUTE)
                     || CALENDAR_PLACE.matcher(name).matches()
                     || (name.equals(LOCATION) && token.isStructStart())
                     || (token == JsonToken.VALUE_STRING && isMapLink(parser.getText()))) {

@@ -11,22 +11,27 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 
 /** Keeps the items that the user has deleted one by one out of later imports and live messages. */
 public record DeletedItems(Connection connection, int shard) {
-    private record Deleted(int stream, Optional<Long> time) {
+    private record Deleted(int stream, Optional<Long> time, List<UUID> spared) {
         boolean matches(Item item) {
             long stored = storedTime(item, item.span().start());
-            return stream == Stream.of(item.feed(), item.kind()).id() && time.orElse(stored) == stored;
+            return stream == Stream.of(item.feed(), item.kind()).id()
+                    && time.orElse(stored) == stored
+                    && !spared.contains(item.payload());
         }
     }
 
-    private static long storedTime(Item item, OptionalLong time) {
+    /** The time under which an item with this start is stored. */
+    public static long storedTime(Item item, OptionalLong time) {
         return item.kind().hasFixedTime() ? time.orElse(Long.MIN_VALUE) : Long.MIN_VALUE;
     }
 
@@ -55,22 +60,38 @@ public record DeletedItems(Connection connection, int shard) {
             return observations;
         }
         Map<UUID, List<Deleted>> deleted = new HashMap<>();
-        try (var statement = prepare(
-                        "deleted_items",
-                        observations.items().stream().map(Item::id).toList());
+        Set<UUID> conversations = new HashSet<>();
+        try (var statement = prepare("deleted_items", listIds(observations));
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
+                if (rows.getBoolean(4)) {
+                    conversations.add(rows.getObject(1, UUID.class));
+                    continue;
+                }
                 deleted.computeIfAbsent(rows.getObject(1, UUID.class), _ -> new ArrayList<>())
-                        .add(new Deleted(rows.getInt(2), Optional.ofNullable(rows.getObject(3, Long.class))));
+                        .add(new Deleted(
+                                rows.getInt(2), Optional.ofNullable(rows.getObject(3, Long.class)), List.of((UUID[])
+                                        rows.getArray(5).getArray())));
             }
         }
         List<Item> kept = observations.items().stream()
+                .filter(item -> item.parent().filter(conversations::contains).isEmpty())
                 .filter(item ->
                         deleted.getOrDefault(item.id(), List.of()).stream().noneMatch(one -> one.matches(item)))
                 .toList();
         return kept.size() == observations.items().size()
                 ? observations
                 : new Observations(observations.fixes(), observations.measurements(), kept);
+    }
+
+    /** The IDs of the items and of their conversations. */
+    private static Set<UUID> listIds(Observations observations) {
+        Set<UUID> ids = new HashSet<>();
+        for (Item item : observations.items()) {
+            ids.add(item.id());
+            item.parent().filter(_ -> item.kind().isInConversation()).ifPresent(ids::add);
+        }
+        return ids;
     }
 
     private boolean exist() throws SQLException {
@@ -85,9 +106,7 @@ public record DeletedItems(Connection connection, int shard) {
     /** Records that a reading has reported these observations, some of which are deleted items. */
     public void noteSkipped(UUID reading, Observations observations) throws SQLException {
         note(Map.of(reading, 0L)); // They are counted with the import.
-        try (var statement = prepare(
-                "deleted_item_readings",
-                observations.items().stream().map(Item::id).toList())) {
+        try (var statement = prepare("deleted_item_readings", listIds(observations))) {
             statement.setObject(3, reading);
             statement.executeUpdate();
         }

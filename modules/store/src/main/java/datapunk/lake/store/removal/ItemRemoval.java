@@ -1,12 +1,15 @@
 package datapunk.lake.store.removal;
 
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.model.table.ItemTable;
@@ -30,6 +33,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,7 +44,8 @@ import java.util.stream.IntStream;
 /** Hides, deletes or restores entries within one transaction, which keeps all imports of the account waiting. */
 final class ItemRemoval {
     private static final Fault UNKNOWN = Fault.missing(
-            "item-unknown", "Item not found. Use the ID of an entry, a photo, an email, a contact or a search result.");
+            "item-unknown",
+            "Item not found. Use the ID of an entry, a photo, an email, a contact, a conversation or a search result.");
     private static final Fault NOT_REMOVED = Fault.missing("item-unknown", "No hidden or deleted item has this ID.");
 
     private final Connection connection;
@@ -48,6 +53,7 @@ final class ItemRemoval {
     private final int shard;
     private final TransactionChange change;
     private final RemovedList list;
+    private final ConversationMarks conversations;
 
     ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
         this.connection = connection;
@@ -55,6 +61,7 @@ final class ItemRemoval {
         this.shard = owner.shard();
         this.change = change;
         this.list = new RemovedList(connection, shard);
+        this.conversations = new ConversationMarks(statements, shard);
         Locks.deletion(connection, shard);
     }
 
@@ -63,12 +70,21 @@ final class ItemRemoval {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, false, parts);
         hide(parts);
+        for (ItemId entry : entries.keySet()) {
+            conversations.forEachPortion(conversations.listMarked(entry), this::hide);
+        }
         return new Outcome(removed, List.of());
     }
 
     private void hide(List<Part> parts) throws SQLException {
         for (var days : changedDays(parts).entrySet()) {
             new HiddenItems(connection, shard, days.getKey()).hide(days.getValue());
+        }
+    }
+
+    private void show(List<Part> parts) throws SQLException {
+        for (var days : changedDays(parts).entrySet()) {
+            new HiddenItems(connection, shard, days.getKey()).show(days.getValue());
         }
     }
 
@@ -79,6 +95,14 @@ final class ItemRemoval {
         var media = RedactedMedia.ofDeletedItems(
                 connection, shard, parts.stream().map(Part::id).toList());
         Map<UUID, Long> readings = remove(parts);
+        for (ItemId entry : entries.keySet()) {
+            List<UUID> marked = conversations.listMarked(entry);
+            for (UUID conversation : marked) {
+                statements.update("conversation_forget", shard, conversation);
+            }
+            conversations.forEachPortion(
+                    marked, some -> remove(some).forEach((reading, lost) -> readings.merge(reading, lost, Long::sum)));
+        }
         new DeletedItems(connection, shard).note(readings);
         String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
         Set<UUID> all = remember(ids, readings.keySet());
@@ -88,15 +112,8 @@ final class ItemRemoval {
 
     /** Returns these readings and those of earlier deletions of the entries, so that a repeat finds their uploads. */
     private Set<UUID> remember(String[] entries, Set<UUID> readings) throws SQLException {
-        Set<UUID> all = new TreeSet<>();
-        try (var statement = statements.prepare(
-                        "readings", connection.createArrayOf("uuid", readings.toArray()), shard, entries);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                all.add(rows.getObject(1, UUID.class));
-            }
-        }
-        return all;
+        return new TreeSet<>(
+                statements.queryList("readings", UUID.class, readings.toArray(UUID[]::new), shard, entries));
     }
 
     Outcome restore(List<ItemId> entries) throws SQLException {
@@ -106,10 +123,13 @@ final class ItemRemoval {
             restored.add(list.find(entry).orElseThrow(NOT_REMOVED::exception));
             parts.addAll(Part.read(statements, "hidden_parts", shard, entry.text()));
             statements.update("forget_uploads", shard, entry.text());
+            List<UUID> marked = conversations.listMarked(entry);
             statements.update("unmark", shard, entry.text());
+            conversations.forEachPortion(marked, this::show);
         }
-        for (var days : changedDays(parts).entrySet()) {
-            new HiddenItems(connection, shard, days.getKey()).show(days.getValue());
+        show(parts);
+        if (parts.stream().anyMatch(part -> part.stream().kind() == ObservationKind.DOCUMENT)) {
+            statements.update("documents_due", shard);
         }
         if (restored.stream().anyMatch(Removed::deleted)) {
             new Statements(connection, Statements.class).update("deletion_taken_back", shard);
@@ -122,7 +142,16 @@ final class ItemRemoval {
         List<Part> parts = new ArrayList<>();
         Set<ItemId> kept = new HashSet<>();
         for (ExportedEdits.Mark mark : marks) {
-            List<Part> stored = Part.read(statements, "exported_parts", shard, mark.stream(), mark.id(), mark.time());
+            List<Part> stored = mark.scope().isConversation()
+                    ? conversations.findLast(mark.id()).stream().toList()
+                    : Part.read(
+                            statements,
+                            "exported_parts",
+                            shard,
+                            mark.stream(),
+                            mark.id(),
+                            mark.time(),
+                            mark.scope().json());
             if (mark.deleted() && !stored.isEmpty()) {
                 kept.add(mark.entry());
                 continue;
@@ -137,7 +166,11 @@ final class ItemRemoval {
                     mark.entry().text(),
                     mark.kind().code(),
                     mark.deleted(),
-                    mark.made().toString());
+                    mark.made().toString(),
+                    mark.scope().json());
+            if (mark.scope().isConversation()) {
+                conversations.forEachPortion(List.of(mark.id()), this::hide);
+            }
             parts.addAll(stored);
         }
         hide(parts);
@@ -146,6 +179,13 @@ final class ItemRemoval {
                         ? List.of()
                         : List.of("Items that were deleted in the export, but stay because this account has them: "
                                 + kept.size() + "."));
+    }
+
+    Done transfer(MarkApi.Transfer asked) throws SQLException {
+        List<Part> changed = new MarkTransfer(statements, shard, asked).run();
+        show(changed);
+        hide(changed);
+        return Done.DONE;
     }
 
     void withdraw(Stream stream, List<UUID> items) throws SQLException {
@@ -171,8 +211,15 @@ final class ItemRemoval {
                         part.time(),
                         id,
                         deleted,
+                        findReadings(part),
                         shard,
                         part.stream().id());
+            }
+            Optional<Part> last = entry.getKey().hasTime()
+                    ? Optional.empty()
+                    : conversations.findLast(entry.getKey().item());
+            if (last.isPresent()) {
+                conversations.mark(entry.getKey(), last.get(), findReadings(last.get()));
             }
             if (deleted) {
                 statements.update("mark_deleted", shard, id);
@@ -181,6 +228,15 @@ final class ItemRemoval {
             parts.addAll(found);
         }
         return removed;
+    }
+
+    /** The readings whose options may have decided the ID or time of an item. Those of a file never do. */
+    private UUID[] findReadings(Part part) throws SQLException {
+        return part.stream().kind() == ObservationKind.MEDIA || part.stream().kind() == ObservationKind.DOCUMENT
+                ? new UUID[0]
+                : new ItemDays(connection, shard, part.stream(), change.builder())
+                        .findReadings(part.time(), part.id())
+                        .toArray(UUID[]::new);
     }
 
     /** Locks the streams of these items, and logs their days as changed. */
@@ -200,9 +256,10 @@ final class ItemRemoval {
         Map<UUID, Long> readings = new TreeMap<>();
         for (var changed : changedDays(parts).entrySet()) {
             Stream stream = changed.getKey();
-            Map<UUID, List<Part>> gone = parts.stream()
+            Set<ItemId> gone = parts.stream()
                     .filter(part -> part.stream().equals(stream))
-                    .collect(Collectors.groupingBy(Part::id));
+                    .map(part -> new ItemId(part.time(), part.id()))
+                    .collect(Collectors.toSet());
             var days = new ItemDays(connection, shard, stream, change.builder());
             Map<Integer, SupportBitmap> remaining = new TreeMap<>();
             days.contents(changed.getValue()).forEach((day, slice) -> remaining.put(day, staying(slice, gone)));
@@ -213,15 +270,14 @@ final class ItemRemoval {
         return readings;
     }
 
-    private static SupportBitmap staying(DaySlice<ItemTable> day, Map<UUID, List<Part>> gone) {
+    private static SupportBitmap staying(DaySlice<ItemTable> day, Set<ItemId> gone) {
         int[] staying = IntStream.range(0, day.size())
                 .filter(i -> {
                     int row = day.from() + i;
                     long time = day.day() == DayTable.TIMELESS
                             ? Long.MIN_VALUE
                             : day.table().time(row);
-                    return gone.getOrDefault(day.table().id(row), List.of()).stream()
-                            .noneMatch(part -> part.time() == time);
+                    return !gone.contains(new ItemId(time, day.table().id(row)));
                 })
                 .toArray();
         return SupportBitmap.of(day.size(), staying);

@@ -1,8 +1,10 @@
 package datapunk.lake.store.removal;
 
+import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
 import datapunk.lake.store.day.ItemDays;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.write.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,6 +36,15 @@ record Part(Stream stream, long time, UUID id, Span span) {
             }
         }
         return parts;
+    }
+
+    /** The part that an item will be when it is stored. */
+    static Part of(Item item) {
+        return new Part(
+                Stream.of(item.feed(), item.kind()),
+                DeletedItems.storedTime(item, item.span().start()),
+                item.id(),
+                item.span());
     }
 
     int day() {

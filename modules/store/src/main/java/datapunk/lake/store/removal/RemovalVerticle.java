@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
 import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
@@ -28,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers the calls of {@link RemovalApi}. It replies when the gallery and the timeline have followed. */
+/** Answers the calls of {@link RemovalApi} and {@link MarkApi}. It replies when the gallery and the timeline have followed. */
 public final class RemovalVerticle extends VerticleBase {
     /**
      * How this process writes.
@@ -41,6 +42,10 @@ public final class RemovalVerticle extends VerticleBase {
 
     private interface Work<T> {
         T run(ItemRemoval removal) throws SQLException;
+    }
+
+    private interface Query<T> {
+        T run(MarkCandidates marks) throws SQLException;
     }
 
     private record Committed<T>(T result, Optional<Change> change) {}
@@ -79,7 +84,18 @@ public final class RemovalVerticle extends VerticleBase {
                 ExportApi.IMPORT_MARKS,
                 edits -> write(edits.owner(), false, removal -> removal.importMarks(edits.marks())));
         bus.answer(RemovalApi.LIST, asked -> writing.threads().read(() -> list(asked)));
+        bus.answer(MarkApi.SUMMARY, asked -> read(asked.owner(), MarkCandidates::summarise));
+        bus.answer(MarkApi.CANDIDATES, asked -> read(asked.owner(), marks -> marks.find(asked)));
+        bus.answer(
+                MarkApi.CHECK_PERIODS,
+                asked -> read(asked.owner(), marks -> marks.check(asked.period(), asked.items())));
+        bus.answer(MarkApi.TRANSFER, asked -> write(asked.read().owner(), false, removal -> removal.transfer(asked)));
         return Future.succeededFuture();
+    }
+
+    private <T> Future<T> read(Owner owner, Query<T> query) {
+        return writing.threads()
+                .read(() -> writing.connections().read(c -> query.run(new MarkCandidates(c, owner.shard()))));
     }
 
     private RemovedPage list(ListRemoved asked) throws SQLException {

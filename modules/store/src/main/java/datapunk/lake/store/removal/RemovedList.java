@@ -35,7 +35,8 @@ record RemovedList(Connection connection, int shard) {
                             rows.getString(3),
                             rows.getString(4),
                             rows.getBoolean(5),
-                            rows.getObject(6, OffsetDateTime.class).toInstant()));
+                            rows.getObject(6, OffsetDateTime.class).toInstant(),
+                            rows.getBoolean(7)));
                 }
             }
         }

@@ -70,7 +70,8 @@ public final class Schema {
             "V055_share_links",
             "V056_conversations",
             "V057_unchanged_parts",
-            "V058_chat_files");
+            "V058_chat_files",
+            "V059_mark_scopes");
 
     private Schema() {}
 

@@ -2,6 +2,7 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.bus.store.Observations.FeedFixes;
+import datapunk.lake.model.FormerPeriod;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.store.day.DeletedTime;
@@ -58,15 +59,21 @@ public record DeletedTimes(List<DeletedTime> times) {
         return observations.fixes().stream()
                         .map(FeedFixes::fixes)
                         .anyMatch(fixes -> IntStream.range(0, fixes.size()).anyMatch(i -> time.contains(fixes.time(i))))
-                || observations.items().stream()
-                        .filter(item -> takes(time, item))
-                        .anyMatch(item ->
-                                DeletedTime.concerns(item.kind(), item.feed().name())
-                                        || PositionRedactor.redact(item).isPresent());
+                || observations.items().stream().anyMatch(item -> takesLocation(time, item));
+    }
+
+    /** Whether an item loses a location to a period. */
+    public static boolean takesLocation(DeletedTime time, Item item) {
+        return takes(time, item)
+                && (DeletedTime.concerns(item.kind(), item.feed().name())
+                        || PositionRedactor.redact(item).isPresent());
     }
 
     /** What is deleted whole counts by its stored time. */
     private static boolean takes(DeletedTime time, Item item) {
+        if (FormerPeriod.isIn(item.attributes(), time.start())) {
+            return true;
+        }
         return DeletedTime.concerns(item.kind(), item.feed().name()) ? time.takes(item.span()) : time.takes(item);
     }
 

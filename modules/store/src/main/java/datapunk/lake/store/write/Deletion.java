@@ -74,6 +74,7 @@ final class Deletion {
                 report.zone().map(ZoneId::getId),
                 shard,
                 correction);
+        statements.update("deletion_contents", time.start(), time.end(), shard, correction);
         var deleted = new DeletedTimes(List.of(time));
         new RejectedExcerpts(connection, shard, List.of(time)).clear(Optional.empty());
         change.builder().erase();

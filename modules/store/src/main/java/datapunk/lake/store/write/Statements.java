@@ -7,6 +7,7 @@ import datapunk.lake.store.change.ChangeLog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,18 @@ public final class Statements {
             rows.next();
             return rows.getLong(1);
         }
+    }
+
+    /** Runs a query, and returns the values of its first column. */
+    public <T> List<T> queryList(String name, Class<T> type, Object... values) throws SQLException {
+        List<T> list = new ArrayList<>();
+        try (PreparedStatement s = prepare(name, values);
+                var rows = s.executeQuery()) {
+            while (rows.next()) {
+                list.add(rows.getObject(1, type));
+            }
+        }
+        return list;
     }
 
     /** Writes a change into the change log and deletes the oldest. @param hint whether other processes are notified */

@@ -10,11 +10,18 @@ with edits as (
     from correction
     where shard_key = $1
     union all
-    select concat('3', entry, id, stream, mail_millis(t)),
-           json_build_object('type', case when deleted then 'deleted-item' else 'hidden-item' end, 'id', id,
+    select concat('3', entry, id, stream, mail_millis(t), md5(options)),
+           (left(json_build_object('type', case when deleted then 'deleted-item' else 'hidden-item' end, 'id', id,
                              'kind', kind, 'stream', stream, 'time_ms', nullif(mail_millis(t), '-9223372036854775808'::bigint), 'any_time', any_time,
-                             'entry', entry, 'made', removed)
-    from removed_item
+                             'entry', entry, 'made', removed)::text, -1)
+            || coalesce(', "scope" : ' || scope, '') || '}')::json
+    from removed_item r
+    cross join lateral (
+        select jsonb_object_agg(key, value)::text as scope
+        from jsonb_each(jsonb_build_object(
+                 'conversation', conversation, 'options', nullif(options, '')::jsonb, 'formats', formats, 'content', content,
+                 'carried', carried, 'spared', spared, 'context', context, 'attachments', attachments))
+        where value not in ('null', 'false', '[]')) s
     where shard_key = $1
 ), sized as (
     select key, line::text,

@@ -2,23 +2,29 @@
 with asked as (
     select ?::int as shard, ?::text as entry
 ), removed as (
-    select r.entry, min(r.kind) as kind, bool_and(r.deleted) as deleted, max(r.removed) as removed,
-           coalesce((array_agg(i.title order by i.stated desc) filter (where i.title is not null))[1], '') as title
+    select r.entry, coalesce(max(r.kind) filter (where r.kind in ('chat', 'call')), min(r.kind)) as kind,
+           bool_or(r.conversation) as conversation, bool_and(r.deleted) as deleted, max(r.removed) as removed,
+           coalesce((array_agg(i.title order by r.kind in ('chat', 'call') desc, i.stated desc) filter (where i.title is not null))[1], '') as title
     from asked a
     join removed_item r on r.shard_key = a.shard and (a.entry is null or r.entry = a.entry)
     left join lateral (
         select left(i.title, 300) as title, i.stated from hidden_item i
         where i.shard_key = a.shard and i.stream = r.stream and i.t = r.t and i.id = r.id
         union all
+        (select left(i.title, 300), i.stated from stored_item i
+         where r.conversation and (a.entry is not null or not r.deleted)
+           and i.shard_key::bigint = a.shard and i.stream = r.stream and i.parent = r.id
+         order by i.t desc limit 1)
+        union all
         -- Re-reading may have corrected its time.
         select left(i.title, 300), i.stated from hidden_item i
-        where r.any_time and not r.deleted and i.shard_key = a.shard and i.stream = r.stream and i.id = r.id
+        where r.any_time and not r.conversation and not r.deleted and i.shard_key = a.shard and i.stream = r.stream and i.id = r.id
         union all
         select left(i.title, 300), i.stated from item_shown(a.shard, r.stream, r.t, r.id) i where a.entry is not null
     ) i on true
     group by r.entry
 )
-select (select count(*) from removed), p.entry, p.kind, p.title, p.deleted, p.removed
+select (select count(*) from removed), p.entry, p.kind, p.title, p.deleted, p.removed, p.conversation
 from (select) one
 left join (select * from removed order by removed desc, entry offset ? limit ?) p on true
 order by p.removed desc, p.entry

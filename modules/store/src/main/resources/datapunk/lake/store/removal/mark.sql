@@ -1,7 +1,18 @@
+-- Marks an item once for each set of options among the readings that have it.
 -- A photo file, an XMP sidecar and an Immich asset stay the same when their time is read or set differently.
-insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted)
-select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted
-from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean)) a(id, t, entry, deleted), stream s
-where s.shard_key = ? and s.id = ?
-on conflict (shard_key, id, stream, t) do update
-set entry = excluded.entry, deleted = excluded.deleted, removed = excluded.removed
+insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context)
+select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted,
+       coalesce(g.options, ''), coalesce(g.formats, '{}'), g.content,
+       (select chat_context(i.shard_key, i.parent, i.t) from stored_item i
+        where s.feed in ('whatsapp', 'telegram') and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
+        limit 1)
+from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[])) a(id, t, entry, deleted, readings)
+join stream s on s.shard_key = ? and s.id = ?
+left join lateral (
+    select mark_options(options) as options, array_agg(distinct format) as formats, (array_agg(content))[1] as content
+    from reading
+    where shard_key = s.shard_key and id = any (a.readings) and options <> '{}' and s.feed not in ('media', 'xmp')
+    group by 1
+) g on true
+on conflict (shard_key, id, stream, t, options) do update
+set entry = excluded.entry, deleted = excluded.deleted, removed = excluded.removed, spared = '{}'

@@ -22,7 +22,9 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The routes that hide, delete and restore single items. */
@@ -82,13 +84,21 @@ public record RemovalRoutes(Bus bus) {
         List<ItemId> ids = texts.stream()
                 .map(String::valueOf)
                 .map(text -> ItemId.parse(text)
-                        .orElseThrow(() -> malformed("\"" + Params.brief(text) + "\" is not the ID of an item.")))
+                        .or(() -> parseConversation(text))
+                        .orElseThrow(() -> malformed(
+                                "\"" + Params.brief(text) + "\" is not the ID of an item or a conversation.")))
                 .toList();
         if (!(body.getValue("zone", "UTC") instanceof String zone)
                 || !ZoneId.getAvailableZoneIds().contains(zone)) {
             throw malformed("zone must be a time zone such as Europe/Berlin.");
         }
         return new Selection(Caller.of(ctx).owner(), ids, ZoneId.of(zone));
+    }
+
+    private static Optional<ItemId> parseConversation(String text) {
+        return text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")
+                ? Optional.of(new ItemId(ItemId.NO_TIME, UUID.fromString(text)))
+                : Optional.empty();
     }
 
     private static RuntimeException malformed(String detail) {
@@ -118,7 +128,12 @@ public record RemovalRoutes(Bus bus) {
     private static JsonArray json(List<Removed> items) {
         return new JsonArray(items.stream()
                 .map(item -> new JsonObject()
-                        .put("id", item.id().text())
+                        .put(
+                                "id",
+                                item.isConversation()
+                                        ? item.id().item().toString()
+                                        : item.id().text())
+                        .put("conversation", item.isConversation())
                         .put("kind", item.kind())
                         .put("title", item.title())
                         .put(

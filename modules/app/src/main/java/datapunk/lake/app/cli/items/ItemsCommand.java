@@ -19,12 +19,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "items",
         description = {
-            "Hide, delete or restore single items, such as a photo or an email.",
+            "Hide, delete or restore single items, such as a photo, an email or a conversation.",
             "The search command prints their IDs. Put -- before an ID that starts with a hyphen."
         },
         synopsisSubcommandLabel = "[COMMAND]")
 public final class ItemsCommand implements Callable<Integer> {
-    private static final String IDS = "The IDs of up to 100 items.";
+    private static final String IDS = "The IDs of up to 100 items or conversations.";
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();

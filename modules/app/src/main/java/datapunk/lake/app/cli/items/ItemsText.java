@@ -65,7 +65,9 @@ final class ItemsText {
     private static String describe(JsonObject item) {
         String time = item.getString("time");
         return Stream.of(
-                        item.getString("kind").replace('_', ' '),
+                        item.getBoolean("conversation", false)
+                                ? "conversation"
+                                : item.getString("kind").replace('_', ' '),
                         time == null ? "" : time.substring(0, time.indexOf('T')),
                         TextFormat.line(item.getString("title"), TITLE_WIDTH))
                 .filter(part -> !part.isEmpty())

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.correction.CorrectionJson;
+import datapunk.lake.bus.store.removal.MarkScope;
 import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -44,7 +45,8 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
             boolean anyTime,
             ItemId entry,
             boolean deleted,
-            Instant made) {}
+            Instant made,
+            MarkScope scope) {}
 
     /** What was not imported, as sentences. */
     public record Skipped(List<String> sentences) implements BusMessage {}
@@ -108,7 +110,8 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
                 field(json, "any_time", Boolean.class),
                 ItemId.parse(text(json, "entry")).orElseThrow(IllegalArgumentException::new),
                 deleted,
-                made(json));
+                made(json),
+                MarkScope.parse(json.containsKey("scope") ? field(json, "scope", JsonObject.class) : new JsonObject()));
     }
 
     private static Instant made(JsonObject json) {

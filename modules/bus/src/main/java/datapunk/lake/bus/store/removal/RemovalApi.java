@@ -18,7 +18,8 @@ import java.util.UUID;
 
 /**
  * Calls of {@code store} that hide or delete single items. An ID stands for its whole entry, such as a photo with its
- * sidecar. If any ID is unknown, the fault is {@code item-unknown} and nothing changes.
+ * sidecar. A conversation is named by its ID without a time.
+ * If any ID is unknown, the fault is {@code item-unknown} and nothing changes.
  */
 public final class RemovalApi {
     /** The most IDs in one request. */
@@ -56,7 +57,7 @@ public final class RemovalApi {
     public record Withdraw(Owner owner, Feed feed, ObservationKind kind, List<UUID> items) implements BusMessage {}
 
     /** A hidden or deleted entry. The lake keeps no title of a deleted one, so only its deletion returns that. */
-    public record Removed(ItemId id, String kind, String title, boolean deleted, Instant at) {}
+    public record Removed(ItemId id, String kind, String title, boolean deleted, Instant at, boolean isConversation) {}
 
     /** The entries that changed, and the imported files that contain the deleted ones. */
     public record Outcome(List<Removed> items, List<AffectedFile> files) implements BusMessage {}

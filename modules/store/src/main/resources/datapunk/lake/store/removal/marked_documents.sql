@@ -1,0 +1,1 @@
+select id from removed_item where shard_key = ? and kind = 'document'

@@ -1,0 +1,1 @@
+update removed_item set entry = ? where shard_key = ? and entry = ?

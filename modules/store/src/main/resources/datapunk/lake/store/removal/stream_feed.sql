@@ -1,0 +1,1 @@
+select feed from stream where shard_key = ? and id = ?
