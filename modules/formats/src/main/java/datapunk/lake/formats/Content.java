@@ -53,6 +53,11 @@ public record Content(
         return new Content(bytes, "", name -> false);
     }
 
+    /** The same content from another stream. */
+    public Content from(InputStream other) {
+        return new Content(other, size, path, siblings, isAlone, options, archive, workspace);
+    }
+
     /** The same content with other read options. */
     public Content with(ReadOptions other) {
         return new Content(bytes, size, path, siblings, isAlone, other, archive, workspace);

@@ -8,11 +8,14 @@ import datapunk.lake.formats.archive.Packing;
 import datapunk.lake.formats.archive.StreamUnpacker;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
+import datapunk.lake.formats.documents.DocumentReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -26,6 +29,7 @@ final class ContentDispatcher {
     /** Control characters, and what ends the path of a whole folder. */
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
 
+    private static final Set<String> MEDIA_FORMATS = Set.of("photo", "video", "sound", "xmp-sidecar");
     private static final Outcome SKIPPED = new Outcome.Skipped();
     private final FormatReaders readers;
     private final ContentVisitor visitor;
@@ -83,6 +87,7 @@ final class ContentDispatcher {
     private void readPlain(String path, long size, PeekableInputStream in, ArchiveLevel level) {
         ContentHead head = in.head().named(path);
         Optional<FormatReader> found = readers.find(head, lastReader)
+                .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
                 .or(() -> level.isAmongOthers() ? readers.lastResort() : Optional.empty());
         if (found.isEmpty()) {
             reportUnread(path, size, head, level);
@@ -91,6 +96,16 @@ final class ContentDispatcher {
         }
         lastReader = found;
         readWith(found.get(), path, size, in, level);
+    }
+
+    /** Photos and their sidecars take over the marks of their documents instead. */
+    private boolean staysDocument(FormatReader reader, String path, long size, ContentHead head) {
+        return !MEDIA_FORMATS.contains(reader.format()) && isRemovedDocument(path, size, head);
+    }
+
+    private boolean isRemovedDocument(String path, long size, ContentHead head) {
+        Set<UUID> removed = visitor.listRemovedDocuments();
+        return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
     }
 
     private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
@@ -110,8 +125,14 @@ final class ContentDispatcher {
             Optional<Sink> begun = folder.get().begin(inside);
             if (reader.isLastResort() && begun.isPresent()) {
                 readers.wrongExport(in.head()).ifPresent(begun.get()::assumed);
+                if (isRemovedDocument(path, size, in.head())
+                        && readers.find(in.head().named(path), Optional.empty()).isPresent()) {
+                    begun.get()
+                            .assumed(
+                                    "Files that you hid or deleted as documents were not converted. To convert them, restore them and re-read the import.");
+                }
             }
-            begun.flatMap(sink -> folder.get().end(read(reader, content.with(options), in, sink)))
+            begun.flatMap(sink -> folder.get().end(read(folder.get().info(), reader, content.with(options), in, sink)))
                     .ifPresent(why -> level.addProblem(path, why));
             return;
         }
@@ -126,7 +147,7 @@ final class ContentDispatcher {
         Optional<Sink> sink = visitor.enter(info);
         leave(
                 info,
-                sink.isEmpty() ? SKIPPED : read(reader, content.with(visitor.options(info)), in, sink.get()),
+                sink.isEmpty() ? SKIPPED : read(info, reader, content.with(visitor.options(info)), in, sink.get()),
                 level);
     }
 
@@ -142,10 +163,10 @@ final class ContentDispatcher {
         return end < 0 ? "" : path.substring(path.lastIndexOf('/', end) + 1, end);
     }
 
-    private static Outcome read(FormatReader reader, Content content, PeekableInputStream in, Sink sink) {
+    private Outcome read(ContentInfo info, FormatReader reader, Content content, PeekableInputStream in, Sink sink) {
         var trackingSink = new DamageTrackingSink(sink, !reader.options().contains(ReadOptions.Option.ZONE));
         try {
-            reader.read(content, trackingSink);
+            visitor.read(info, reader, content, trackingSink);
             if (trackingSink.damage().isEmpty() && !reader.readsWholeArchives()) {
                 in.drain();
             }

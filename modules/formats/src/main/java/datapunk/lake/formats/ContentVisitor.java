@@ -1,6 +1,9 @@
 package datapunk.lake.formats;
 
+import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * Receives the contents of a file: the file itself, or each entry when it is an archive. {@link FileWalker} calls it in
@@ -18,6 +21,16 @@ public interface ContentVisitor {
     /** The read options for a content that has been entered. */
     default ReadOptions options(ContentInfo info) {
         return ReadOptions.NONE;
+    }
+
+    /** Lets the reader read one file of a content that has been entered. */
+    default void read(ContentInfo info, FormatReader reader, Content file, Sink sink) throws IOException {
+        reader.read(file, sink);
+    }
+
+    /** The IDs of documents that must not be given to another reader, because the user has hidden or deleted them. */
+    default Set<UUID> listRemovedDocuments() {
+        return Set.of();
     }
 
     /**

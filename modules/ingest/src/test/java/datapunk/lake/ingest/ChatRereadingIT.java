@@ -1,16 +1,24 @@
 package datapunk.lake.ingest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.testkit.TestDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -68,13 +76,52 @@ class ChatRereadingIT {
         assertEquals("22", database.queryText("select count(distinct (t, id)) from item"));
     }
 
+    @Test
+    void removedDocumentsAreConvertedOnlyWhenTheyAreRestored() throws Exception {
+        Files.copy(SAMPLES.resolve("whatsapp.txt"), folder.resolve("hidden.txt"));
+        Files.copy(SAMPLES.resolve("telegram.json"), folder.resolve("deleted.json"));
+        TestDatabase database = RealLake.newDatabase();
+        Function<String, RemovalApi.Selection> select = title -> new RemovalApi.Selection(
+                RealLake.OWNER,
+                List.of(new ItemId(
+                        ItemId.NO_TIME,
+                        UUID.fromString(
+                                database.queryText("select id from stored_item where title = '" + title + "'")))),
+                ZoneId.of("UTC"));
+        UUID id;
+        try (var lake = new RealLake(database, readersWithout(FORMATS), Clock.systemUTC())) {
+            id = lake.load(folder).id();
+            lake.ask(RemovalApi.HIDE, select.apply("hidden.txt"));
+            lake.ask(
+                    RemovalApi.DELETE,
+                    new RemovalApi.Delete(select.apply("deleted.json"), OriginalsPolicy.KEEP, false));
+        }
+        try (var lake = new RealLake(database)) {
+            lake.ask(IngestApi.REREAD, new IngestApi.RereadImport(RealLake.OWNER, id, false, Set.of()));
+            Ledger ledger = lake.awaitEnd();
+            assertEquals("0", database.queryText("select count(*) from item"));
+            assertTrue(ledger.files().getFirst().message().orElseThrow().contains("were not converted"));
+            lake.ask(RemovalApi.RESTORE, select.apply("hidden.txt"));
+            lake.ask(IngestApi.REREAD, new IngestApi.RereadImport(RealLake.OWNER, ledger.id(), false, Set.of()));
+            lake.awaitEnd();
+            assertEquals(
+                    "whatsapp",
+                    database.queryText(
+                            "select string_agg(distinct feed, ',') from item i join stream s on s.id = i.stream"));
+        }
+    }
+
+    private static FormatReaders readersWithout(Set<String> formats) {
+        return new FormatReaders(FormatReaders.standard().all().stream()
+                .filter(reader -> !formats.contains(reader.format()))
+                .toList());
+    }
+
     /** Imports files without the readers of these formats, and reads them again with all. */
     private static TestDatabase rereadWith(Set<String> formats, List<Path> files, int documents) throws Exception {
         TestDatabase database = RealLake.newDatabase();
-        var earlier = new FormatReaders(FormatReaders.standard().all().stream()
-                .filter(reader -> !formats.contains(reader.format()))
-                .toList());
-        try (var lake = new RealLake(database, earlier, Clock.systemUTC())) {
+
+        try (var lake = new RealLake(database, readersWithout(formats), Clock.systemUTC())) {
             for (Path file : files) {
                 lake.load(file);
             }

@@ -14,6 +14,7 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.originals.OriginalsApi;
+import datapunk.lake.bus.store.removal.MarkApi;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,6 +69,7 @@ final class MemoryStore {
                 _ -> Future.failedFuture(Fault.user("import-not-running", "That import is not running.")
                         .exception()));
         bus.answer(StoreWriteApi.OPEN_FILE, this::open);
+        bus.answer(MarkApi.SUMMARY, _ -> Future.succeededFuture(new MarkApi.Summary(false, Set.of())));
         bus.answer(StoreWriteApi.APPEND, a -> gate.get().compose(_ -> append(a)));
         bus.answer(StoreWriteApi.REST, _ -> Future.succeededFuture(new StoreWriteApi.Rested(false)));
         bus.answer(StoreWriteApi.UPDATE_INDEX, _ -> {

@@ -24,14 +24,22 @@ public final class RewindableInput extends InputStream {
     private @Nullable InputStream replay;
     private @Nullable IOException damage;
     private long filePosition;
+    private boolean isRemembering = true;
 
     /** Remembers what is read from this source until {@link #rewind}. */
     public RewindableInput(InputStream source) {
         this.source = source;
     }
 
-    /** Goes back to the first byte; possible once. Damage of the source is reported again at the same place. */
+    /** Goes back to the first byte for the last time. Damage of the source is reported again at the same place. */
     public void rewind() {
+        restart();
+        isRemembering = false;
+    }
+
+    /** Goes back to the first byte, and goes on remembering. */
+    public void restart() {
+        filePosition = 0;
         replay = new ByteArrayInputStream(memory.toByteArray());
     }
 
@@ -61,7 +69,7 @@ public final class RewindableInput extends InputStream {
             damage = e;
             throw e;
         }
-        if (replay == null && n > 0) {
+        if (isRemembering && n > 0) {
             remember(bytes, from, n);
         }
         return n;
@@ -81,7 +89,7 @@ public final class RewindableInput extends InputStream {
                         StandardOpenOption.DELETE_ON_CLOSE);
             }
             for (ByteBuffer rest = ByteBuffer.wrap(bytes, from, length); rest.hasRemaining(); ) {
-                file.write(rest);
+                filePosition += file.write(rest);
             }
         } catch (IOException e) {
             // Unchecked, because an IOException would mean that the content is damaged.

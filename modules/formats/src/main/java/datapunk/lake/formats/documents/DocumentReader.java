@@ -98,16 +98,24 @@ public final class DocumentReader implements FormatReader {
     /** Names the document that a file was before it had a reader, so that it stays hidden or deleted. */
     public static void addFormerItem(Content content, long size, byte[] start, AttributesBuilder attributes) {
         byte[] first = Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES));
-        UUID id = keyed(content, size, first).build().id();
+        UUID id = keyed(content.name(), size, first).build().id();
         attributes.putJson(FormerItem.ATTRIBUTE, new FormerItem(id, OptionalLong.empty()).json());
     }
 
-    private static ItemRecord.Builder keyed(Content content, long size, byte[] first) {
+    /** The ID of a file as a document. If its size is unknown, the ID is right only if the head is the whole file. */
+    public static UUID computeId(String path, long size, ContentHead head) {
+        byte[] start = head.upTo(size < 0 ? ContentHead.LENGTH : FIRST_BYTES);
+        return keyed(
+                        path.substring(path.lastIndexOf('/') + 1),
+                        size < 0 ? start.length : size,
+                        Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES)))
+                .build()
+                .id();
+    }
+
+    private static ItemRecord.Builder keyed(String name, long size, byte[] first) {
         return ItemRecord.of(FEED, ObservationKind.DOCUMENT, 0)
-                .key(
-                        Content.alike(content.name()),
-                        size,
-                        new Sha256().add(first).id().toString());
+                .key(Content.alike(name), size, new Sha256().add(first).id().toString());
     }
 
     private static ItemRecord item(Content content, long size, byte[] first, DocumentText text) {
@@ -119,7 +127,7 @@ public final class DocumentReader implements FormatReader {
         if (text.isSecret()) {
             attributes.putJson("secret", "true");
         }
-        return keyed(content, size, first)
+        return keyed(content.name(), size, first)
                 .title(name)
                 .body(text.text())
                 .attributes(attributes.build())

@@ -157,6 +157,7 @@ final class ImportJob {
             status = Status.RUNNING;
             LOG.info(() -> "event=import-started import=" + request.id() + " files="
                     + request.inputs().size());
+            lines.marks().readSummary();
             List<ContentInfo> documents = lines.earlierDocuments();
             for (InputPath input : request.inputs()) {
                 cancellation.throwIfRequested();

@@ -2,9 +2,12 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.RereadApi.FileState;
+import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.source.InputFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +60,9 @@ final class ImportVisitor implements ContentVisitor {
         /** The read options of a line that is open. */
         ReadOptions options(ContentInfo info);
 
+        /** What keeps removed items out of the contents. */
+        ImportMarks marks();
+
         /** Returns unless the import was cancelled. @throws Cancellation.CancelledException if it was */
         void throwIfCancelled();
     }
@@ -98,6 +104,16 @@ final class ImportVisitor implements ContentVisitor {
     @Override
     public ReadOptions options(ContentInfo info) {
         return lines.options(info);
+    }
+
+    @Override
+    public void read(ContentInfo info, FormatReader reader, Content content, Sink sink) throws IOException {
+        lines.marks().read(info, reader, content, sink);
+    }
+
+    @Override
+    public Set<UUID> listRemovedDocuments() {
+        return lines.marks().readSummary().documents();
     }
 
     static boolean isArchive(ContentInfo info) {

@@ -1,5 +1,7 @@
 package datapunk.lake.ingest.job;
 
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
 import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreApi;
@@ -10,10 +12,13 @@ import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.batch.BatchOrigin;
+import datapunk.lake.ingest.marks.ImportMarks;
+import datapunk.lake.ingest.marks.MarkStore;
 import datapunk.lake.ingest.pipeline.InFlightWindow;
 import datapunk.lake.ingest.reread.EarlierDocuments;
 import datapunk.lake.ingest.sort.ItemSorter;
 import datapunk.lake.ingest.transform.SecretFilter;
+import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.Validator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +33,7 @@ import java.util.stream.Stream;
  * Opens the lines of an import's ledger. A resumed import finds them by their position, as long as its files are the
  * same; once another file has taken the place of one, by their content.
  */
-final class LineOpener implements ImportVisitor.LedgerLines {
+final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
     /** How much of a content without a reader is remembered: enough to recognise its format later. */
     private static final int HEAD_BYTES = 4096;
 
@@ -38,6 +43,7 @@ final class LineOpener implements ImportVisitor.LedgerLines {
     private final ChunkCommitter committer;
     private final Cancellation cancellation;
     private final int readersVersion;
+    private final ImportMarks marks;
     /** By path, for the contents that have any. */
     private final Map<String, ReadOptions> options = new HashMap<>();
     /** The user's options that no reader has supported so far. */
@@ -59,6 +65,7 @@ final class LineOpener implements ImportVisitor.LedgerLines {
         this.context = context;
         this.request = request;
         this.retrier = retrier;
+        this.marks = new ImportMarks(request.owner(), this, new Transformer(context.maskSecrets()));
     }
 
     /** Opens the next line. @throws ReplacedFileException when another file was there before */
@@ -87,7 +94,20 @@ final class LineOpener implements ImportVisitor.LedgerLines {
                 throw new ReplacedFileException(info.path());
             }
         }
+        if (!state.alreadyStored()) {
+            marks.open(content, info, state.options());
+        }
         return state;
+    }
+
+    @Override
+    public ImportMarks marks() {
+        return marks;
+    }
+
+    @Override
+    public <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) {
+        return retrier.ask(() -> context.bus().ask(call, question));
     }
 
     private ReadSettings settings(ContentInfo info) {

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.Observations;
 import datapunk.lake.ingest.batch.ObservationBatch;
 import datapunk.lake.ingest.batch.ValidBatch;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Measurement;
 import datapunk.lake.model.MeasurementRecord;
@@ -48,7 +49,7 @@ public final class Transformer {
                     observations.add(toMeasurement(measurement));
                     tag = measurement.device();
                 }
-                case ItemRecord item -> observations.add(itemMapper.toItem(secrets.without(item)));
+                case ItemRecord item -> observations.add(toItem(item));
             }
             if (tag != null && deviceIds.of(tag) != lastDevice && deviceIds.of(tag) != Fix.NO_DEVICE) {
                 lastDevice = deviceIds.of(tag);
@@ -63,6 +64,11 @@ public final class Transformer {
                 devices,
                 secrets.without(batch.rejects()),
                 secrets.takeCount());
+    }
+
+    /** The item that a record states. */
+    public Item toItem(ItemRecord record) {
+        return itemMapper.toItem(secrets.without(record));
     }
 
     private Measurement toMeasurement(MeasurementRecord r) {
