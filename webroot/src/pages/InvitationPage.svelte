@@ -10,7 +10,7 @@
   import { invitation } from '../state/invitation.svelte'
   import { w } from '../words'
 
-  /** Asks before using up an invitation, so that a link preview or a curious administrator does not. Then offers a password, and shows the access token. */
+  /** Asks before using up an invitation, so that a link preview or a curious administrator does not. Then offers a password, and shows the access token in a step of its own. */
   const s = w.accounts.invitation
   let signedInAs = $state('')
   let error = $state('')
@@ -19,6 +19,8 @@
   let password = $state.raw<PasswordStatus | undefined>()
   let isPasswordSaved = $state(false)
   let isLinked = $state(false)
+  let isTyped = $state(false)
+  let isSkipped = $state(false)
   const isReady = $derived(isPasswordSaved || isLinked)
 
   $effect(() => {
@@ -44,23 +46,36 @@
   }
 </script>
 
+{#snippet token(value: string)}
+  <dl class="card" data-testid="new-token"><CopyValue label={w.settings.signIn.token} {value} /></dl>
+{/snippet}
+
 <main id="main" class="standalone" data-idle="true">
-  {#if invitation.isAccepted || invitation.token}
+  {#if isSkipped && invitation.token}
+    <h1 class="large" tabindex="-1" {@attach (heading) => heading.focus()}>{s.tokenTitle}</h1>
+    <p class="lead dim">{s.tokenText}</p>
+    {@render token(invitation.token)}
+    <p class="actions">
+      <button class="button primary" onclick={() => invitation.finish()}>{s.saved}</button>
+      <button class="button" onclick={() => (isSkipped = false)}>{s.backToPassword}</button>
+    </p>
+  {:else if invitation.isAccepted || invitation.token}
     <h1 class="large"><Rich text={isPasswordSaved ? s.passwordSaved : isLinked ? w.oidc.ready : password?.changed ? s.newPasswordTitle : s.passwordTitle} /></h1>
     {#if password && !isLinked}
       <p class="lead dim">{isPasswordSaved ? w.accounts.password.signInAs(password.name) : s.passwordText}</p>
-      {#if !isPasswordSaved}<PasswordForm status={password} ondone={() => (isPasswordSaved = true)} />{/if}
+      {#if !isPasswordSaved}<PasswordForm status={password} ondone={() => (isPasswordSaved = true)} ontyped={(hasText) => (isTyped = hasText)} />{/if}
     {/if}
     {#if error}<p class="wrong" role="alert">{error}</p>{/if}
     <OidcInvitation onlinked={() => (isLinked = true)} />
-    {#if invitation.token}
+    {#if isReady && invitation.token}
       <h2>{s.tokenTitle}</h2>
-      <p class="dim">{isReady ? s.tokenOptional : s.tokenText}</p>
-      <dl class="card" data-testid="new-token"><CopyValue label={w.settings.signIn.token} value={invitation.token} /></dl>
+      <p class="dim">{s.tokenOptional}</p>
+      {@render token(invitation.token)}
     {/if}
     <p class="actions">
       {#if isReady}<button class="button primary" onclick={() => invitation.finish()} {@attach (button) => button.focus()}>{s.open}</button>
-      {:else}<button class="button" onclick={() => invitation.finish()}>{invitation.token ? s.saved : s.cancel}</button>{/if}
+      {:else if isTyped}<span class="small dim">{s.unsaved}</span>
+      {:else}<button class="button" onclick={() => (invitation.token ? (isSkipped = true) : invitation.finish())}>{password?.changed || !invitation.token ? s.cancel : s.skip}</button>{/if}
     </p>
   {:else}
     <h1 class="large"><Rich text={s.title} /></h1>
@@ -76,6 +91,10 @@
 </main>
 
 <style>
+  h1 {
+    outline: none;
+  }
+
   h2 {
     margin-top: var(--s24);
   }

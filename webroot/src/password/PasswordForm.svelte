@@ -10,9 +10,11 @@
     removes?: boolean
     ondone: (status: PasswordStatus) => void
     oncancel?: () => void
+    /** Reports whether leaving the form would lose a password. */
+    ontyped?: (hasText: boolean) => void
   }
   /** Sets, changes or removes a password. It shows the name, because password managers store the two together. */
-  let { status, removes = false, ondone, oncancel }: Props = $props()
+  let { status, removes = false, ondone, oncancel, ontyped }: Props = $props()
   const s = w.accounts.password
   const id = $props.id()
   let current = $state('')
@@ -23,6 +25,8 @@
   /** Whether the sign-in has become too old to count as confirmation while the form was open. */
   let isStale = $state(false)
   const needsCurrent = $derived(status.currentNeeded || isStale)
+
+  $effect(() => ontyped?.(!!(password || repeated)))
 
   async function submit(e: SubmitEvent) {
     e.preventDefault()

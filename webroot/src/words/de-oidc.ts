@@ -11,7 +11,7 @@ export const oidc: typeof en = {
   back: 'Zurück',
   ready: 'Dein Konto ist *bereit*',
   invitation: (provider) => `Wenn du ein Konto bei ${provider} hast, verknüpfe es, um dich ohne eigenes Passwort anzumelden.`,
-  tokenKept: 'Danach kommst du zu dieser Seite zurück. Lass diesen Tab offen, oder speichere zuerst dein Zugangstoken.',
+  tokenKept: 'Danach kommst du zu dieser Seite zurück und erhältst dein Zugangstoken. Lass diesen Tab deshalb offen.',
   linkedAs: (provider, label) => `Du kannst dich jetzt mit ${provider}${label && ` als ${label}`} anmelden.`,
   none: (provider) => `Verknüpfe dein Konto bei ${provider}, um dich damit anzumelden.`,
   linked: (day) => `Verknüpft: ${day}`,

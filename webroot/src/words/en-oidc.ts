@@ -9,7 +9,7 @@ export const oidc = {
   back: 'Back',
   ready: 'Your account is *ready*',
   invitation: (provider: string) => `If you have an account at ${provider}, link it to sign in without a separate password.`,
-  tokenKept: 'You return to this page afterwards. Keep this tab open, or save your access token first.',
+  tokenKept: 'You return to this page afterwards and get your access token, so keep this tab open.',
   linkedAs: (provider: string, label: string) => `You can now sign in with ${provider}${label && ` as ${label}`}.`,
   none: (provider: string) => `Link your account at ${provider} to sign in with it.`,
   linked: (day: string) => `Linked: ${day}`,

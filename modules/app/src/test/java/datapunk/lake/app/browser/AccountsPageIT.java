@@ -51,8 +51,10 @@ class AccountsPageIT extends BrowserTestCase {
             phone.button("Accept invitation").waitFor();
             phone.checkPage("invitation-phone");
             phone.button("Accept invitation").click();
+            phone.button("Continue without a password").click();
             String token = shownValue(phone, "new-token");
             phone.page.reload();
+            phone.button("Continue without a password").click();
             assertEquals(token, shownValue(phone, "new-token"));
             phone.checkPage("invitation-token-phone");
             phone.button("I have saved it").click();
@@ -114,6 +116,7 @@ class AccountsPageIT extends BrowserTestCase {
             session.page.navigate(lake.url() + "/#invitation=" + link);
             session.awaitText("This browser is signed in as owner.");
             session.button("Accept invitation").click();
+            session.button("Continue without a password").click();
             session.button("I have saved it").click();
             session.byTestId("empty").waitFor();
 

@@ -153,7 +153,9 @@ class OidcPageIT extends BrowserTestCase {
         try (BrowserSession phone = openTab(Screen.PHONE);
                 BrowserSession desktop = openTab(Screen.DESKTOP)) {
             acceptInvitation(phone, lake, "Ann");
+            phone.button("Continue without a password").click();
             String token = phone.byTestId("new-token").locator("code").textContent();
+            phone.button("Choose a password").click();
             phone.button(LINK).waitFor();
             phone.checkPage("oidc-invitation-phone");
             phone.button(LINK).click();

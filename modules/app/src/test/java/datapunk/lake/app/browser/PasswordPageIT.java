@@ -84,8 +84,12 @@ class PasswordPageIT extends BrowserTestCase {
         session.checkPage("password-invitation-phone");
         choose(session, FIRST, SECOND);
         session.awaitText("The two passwords differ.");
+        // No button leaves the page while it has a password that is not saved.
+        assertThat(session.page.locator("main button")).hasText(new String[] {"Save password"});
+        assertThat(session.byTestId("new-token")).hasCount(0);
         choose(session, FIRST, FIRST);
         session.awaitText("Sign in with the name " + NAME + ".");
+        assertThat(session.byTestId("new-token")).isVisible();
         session.checkPage("password-saved-phone");
         session.button("Open the lake").click();
         session.byTestId("empty").waitFor();

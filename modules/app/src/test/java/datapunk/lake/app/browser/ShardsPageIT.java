@@ -137,6 +137,7 @@ class ShardsPageIT extends ShardedBrowserTestCase {
             session.awaitText("Please accept the invitation here.");
             assertThat(session.page).hasURL(euUrl() + "/#invitation=" + code);
             session.button("Accept invitation").click();
+            session.button("Continue without a password").click();
             String token = session.byTestId("new-token").locator("code").textContent();
             session.button("I have saved it").click();
             session.byTestId("empty").waitFor();
