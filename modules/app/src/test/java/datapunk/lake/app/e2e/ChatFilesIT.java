@@ -1,7 +1,11 @@
 package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.EditClient;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,5 +134,74 @@ final class ChatFilesIT {
                 List.of("1-x.jpg", "11_22_33_n.jpg", "list.txt", "messages.html", "photo_1@03-05-2021_11-12-00.jpg");
         assertEquals(Stream.concat(IPHONE.stream(), others.stream()).sorted().toList(), listFiles("1", "exclusive"));
         assertEquals(List.of("lease.txt", "own-photo.jpg"), listFiles("1", "not exclusive"));
+    }
+
+    @Test
+    void filesAreFoundBeforeTheirImportEndsAndInDataThatWasStoredEarlier() throws IOException {
+        String id = upload(archives.writeIphone());
+        lake.client.remove("chats", Optional.empty());
+        lake.settle();
+        lake.database().execute("""
+                do $$ begin
+                    delete from chat_file_source where shard_key = %1$s;
+                    update import set status = 'running' where id = '%2$s';
+                    assert (select count(*) from importing_chat_files(%1$s, '{media,document,contact,event}')) = 4;
+                    update import set status = 'done' where id = '%2$s';
+                    perform record_chat_files(%1$s, '{%2$s}');
+                end $$""".formatted(ACCOUNT, id));
+        assertEquals(IPHONE, listFiles(ACCOUNT, "exclusive"));
+    }
+
+    private static GeofenceAccount createKey(String... kinds) {
+        var created = http.post("/api/keys", JsonObject.of("name", kinds[0], "kinds", List.of(kinds)));
+        return new GeofenceAccount(lake, 0, MemberLake.json(201, created).getString("key"));
+    }
+
+    private static List<String> search(GeofenceAccount key, String query, String field) {
+        return EditClient.objects(key.get("/api/search?mode=words&" + query).getJsonArray("results"))
+                .map(hit -> hit.getString(field))
+                .sorted()
+                .toList();
+    }
+
+    private static String callTool(GeofenceAccount key, String tool, String arguments) {
+        String call = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'" + tool + "','arguments':"
+                + arguments + "}}";
+        return MemberLake.json(200, key.send("POST", "/mcp", call))
+                .getJsonObject("result")
+                .getJsonArray("content")
+                .getJsonObject(0)
+                .getString("text");
+    }
+
+    @Test
+    void onlyAKeyForChatsReadsAttachmentsAndUnparsedExports() throws IOException {
+        upload(archives.writeIphone());
+        upload(archives.writeTelegramPages());
+        upload(archives.writeMixed());
+        upload(archives.zip("drive.zip", "lease.txt", "Quince lease"));
+        lake.client.remove("chats", Optional.empty());
+        lake.settle();
+        GeofenceAccount chats = createKey("chats");
+        GeofenceAccount others = createKey("documents", "calendar", "photos");
+
+        assertEquals(
+                List.of("00000003-letter.txt", "Quince Cleo", "Quince party", "messages.html"),
+                search(chats, "q=quince", "title"));
+        assertEquals(List.of("lease.txt", "own-text.txt"), search(others, "q=quince", "title"));
+        assertTrue(search(others, "kind=photos", "title").contains(ChatArchives.PICTURE));
+        assertFalse(others.get("/api/search?q=lettre%20").encode().contains("letter"));
+        assertTrue(callTool(others, "search", "{'query':'quince'}").contains("\"total\":2,"));
+        for (String id : search(chats, "q=quince", "id")) {
+            assertTrue(callTool(chats, "get_record", "{'id':'" + id + "'}").contains("Quince"));
+            assertTrue(callTool(others, "get_record", "{'id':'" + id + "'}").contains("not found"));
+            assertEquals(
+                    404, others.send("GET", "/api/search/record?id=" + id, "").statusCode());
+            assertTrue(chats.get("/api/search/record?id=" + id).encode().contains("Quince"));
+            assertEquals(404, others.send("GET", "/api/search?like=" + id, "").statusCode());
+        }
+        assertTrue(callTool(chats, "get_day", "{'date':'2021-05-03'}").contains("Quince party"));
+        assertFalse(callTool(others, "get_day", "{'date':'2021-05-03'}").contains("Quince"));
+        assertTrue(callTool(others, "get_statistics", "{}").contains("{\"document\":2,\"media\":6}"));
     }
 }

@@ -107,10 +107,9 @@ public final class DayTool {
         }
         List<JsonObject> entries =
                 Results.objects(view.query(new EntryQuestions.Entries(view.owner(), period, zone.getId())), "entries");
-        (wanted.test("sleep") ? withNights(entries) : entries)
-                .stream()
-                        .filter(entry -> wanted.test(entry.getString("kind")))
-                        .forEach(entry -> items.add(entry(entry)));
+        view.selectReadable(wanted.test("sleep") ? withNights(entries) : entries).stream()
+                .filter(entry -> kinds.isEmpty() || kinds.contains(entry.getString("kind")))
+                .forEach(entry -> items.add(entry(entry)));
         items.sort(Comparator.comparing(Item::start));
 
         var counts = new TreeMap<String, Integer>();

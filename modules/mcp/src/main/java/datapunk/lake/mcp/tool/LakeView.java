@@ -8,9 +8,11 @@ import datapunk.lake.bus.UnreadBody;
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
@@ -20,8 +22,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** One caller's access to the lake: the account, and the kinds of data that the caller may read. Queries block. */
 public final class LakeView {
@@ -69,6 +73,25 @@ public final class LakeView {
     /** Whether records with this kind code may be read. An unknown kind may not. */
     boolean allowsKind(String code) {
         return ObservationKind.of(code).map(KindGroup::of).filter(this::allows).isPresent();
+    }
+
+    /** The kinds of the items that count as chats because they came with one. */
+    Map<UUID, String> listChatFiles() {
+        return bus.ask(FeedApi.CHAT_FILES, new FeedApi.ReadChatFiles(owner), request)
+                .await()
+                .kinds();
+    }
+
+    /** Those of some entries that may be read. */
+    List<JsonObject> selectReadable(List<JsonObject> entries) {
+        Map<UUID, String> files = entries.isEmpty() ? Map.of() : listChatFiles();
+        return entries.stream()
+                .filter(entry -> ItemId.parse(entry.getString("id", ""))
+                                .filter(id -> files.containsKey(id.item()))
+                                .isPresent()
+                        ? allows(KindGroup.CHATS)
+                        : allowsKind(entry.getString("kind")))
+                .toList();
     }
 
     List<String> allowedCodes() {

@@ -29,6 +29,17 @@ public final class StatisticsTool {
 
     private StatisticsTool() {}
 
+    /** The files of chats are counted under their own kinds, but only for a key that may read chats. */
+    private static void countChatFiles(LakeView view, JsonObject records) {
+        boolean hasChats = view.allows(KindGroup.CHATS);
+        for (String kind : view.listChatFiles().values()) {
+            if (view.allowsKind(kind) != hasChats) {
+                records.put(kind, records.getLong(kind, 0L) + (hasChats ? 1 : -1));
+            }
+        }
+        records.fieldNames().removeIf(kind -> records.getLong(kind) <= 0);
+    }
+
     private static JsonObject statistics(LakeView view, Arguments arguments) {
         int only = arguments.integer("year", 0);
         if (only != 0 && !view.allows(KindGroup.PLACES)) {
@@ -39,6 +50,7 @@ public final class StatisticsTool {
         summary.getJsonObject("features").stream()
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
+        countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
         if (!view.allows(KindGroup.PLACES)) {
             return result;

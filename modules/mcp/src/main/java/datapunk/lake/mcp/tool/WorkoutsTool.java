@@ -69,7 +69,7 @@ public final class WorkoutsTool {
         boolean isLocal = arguments.zone().isEmpty() && view.allows(KindGroup.PLACES);
         ZoneId requested = arguments.zone().orElse(Arguments.UTC);
         List<JsonObject> workouts = new ArrayList<>();
-        for (JsonObject entry : read(view, dates, requested)) {
+        for (JsonObject entry : view.selectReadable(read(view, dates, requested))) {
             ZoneId zone = isLocal ? ZoneId.of(entry.getString("zone", "UTC")) : requested;
             LocalDate date = LocalDate.ofInstant(Instant.ofEpochMilli(entry.getLong("start")), zone);
             if (dates.contains(date.toEpochDay() * Fix.DAY)

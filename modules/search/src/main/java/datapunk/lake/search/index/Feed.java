@@ -71,6 +71,10 @@ public record Feed(Bus bus, Owner owner) {
         return bus.ask(FeedApi.TRACK, new FeedApi.ReadTrack(owner)).await().presences();
     }
 
+    FeedApi.ChatFiles listChatFiles() {
+        return bus.ask(FeedApi.CHAT_FILES, new FeedApi.ReadChatFiles(owner)).await();
+    }
+
     JsonObject json(Question question) throws IOException {
         Answer answer = bus.ask(StoreApi.ANSWER, question).await();
         InputStream body = answer.body().open();

@@ -81,6 +81,11 @@ public final class IndexSnapshot implements Closeable {
         return account.track();
     }
 
+    /** The files of chats, as the database has them now. */
+    public FeedApi.ChatFiles listChatFiles() {
+        return account.feed().listChatFiles();
+    }
+
     /** The doc values of one document. */
     public Columns columns(int doc) throws IOException {
         LeafReaderContext leaf = reader.leaves().get(ReaderUtil.subIndex(doc, reader.leaves()));

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.syntax.ParsedQuery;
 import java.io.IOException;
@@ -23,11 +24,11 @@ import java.util.stream.Stream;
  * @param kinds a mask of {@link Kinds}
  * @param offset of the caller's zone in milliseconds, for wall-clock times and for counting days
  */
-record RecordFilter(long kinds, Period period, List<Places.Filter> places, long offset) {
+record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Places.Filter> places, long offset) {
     private static final int MAX_PLACES = 4;
 
     /** Everything that a caller may read. */
-    static RecordFilter visible(Set<KindGroup> allowed, ZoneId zone) {
+    static RecordFilter visible(Set<KindGroup> allowed, IndexSnapshot snapshot, ZoneId zone) {
         // The offset at New Year, so that years are counted exactly.
         long offset = LocalDate.now(zone)
                         .withDayOfYear(1)
@@ -35,7 +36,7 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
                         .getOffset()
                         .getTotalSeconds()
                 * 1_000L;
-        return new RecordFilter(Kinds.of(allowed), Period.ALWAYS, List.of(), offset);
+        return new RecordFilter(ReadableRecords.load(allowed, snapshot), Kinds.ALL, Period.ALWAYS, List.of(), offset);
     }
 
     /** This filter with those of a request and those in its text. */
@@ -60,6 +61,7 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
             throw invalid("Too many place filters. Use at most " + MAX_PLACES + ".");
         }
         return new RecordFilter(
+                readable,
                 andKinds(request, query).kinds(),
                 narrowed,
                 names.stream().map(known::filter).toList(),
@@ -75,15 +77,15 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
     }
 
     RecordFilter andKinds(long mask) {
-        return new RecordFilter(kinds & mask, period, places, offset);
+        return new RecordFilter(readable, kinds & mask, period, places, offset);
     }
 
     boolean matchesAll() {
-        return Long.bitCount(kinds) == Kinds.COUNT && period.always() && places.isEmpty();
+        return Long.bitCount(kinds & readable.kinds()) == Kinds.COUNT && period.always() && places.isEmpty();
     }
 
     boolean matches(Columns document) throws IOException {
-        if ((kinds & (1L << document.kind())) == 0) {
+        if ((kinds & (1L << document.kind())) == 0 || !readable.contains(document)) {
             return false;
         }
         if (period.always() && places.isEmpty()) {

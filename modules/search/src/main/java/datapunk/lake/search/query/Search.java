@@ -59,7 +59,7 @@ public final class Search {
     /** Prepares a search that has passed {@link Requests#check}. */
     public Search(SearchRequest request, IndexSnapshot snapshot) throws IOException {
         this.request = request;
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), request.zone()));
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
         var places = new Places(visible);
         original = request.like().isEmpty()
                 ? Optional.empty()
@@ -93,7 +93,7 @@ public final class Search {
 
     /** The whole record of a result. */
     public static SearchApi.FoundRecord read(SearchApi.ReadRecord request, IndexSnapshot snapshot) throws IOException {
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), ZoneOffset.UTC));
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));
         ResultId.Found found = ResultId.parse(request.id()).find(visible);
         var plain = new Highlighter(Set.of(), Set.of(), List.of());
         SearchHit hit = new Hits(snapshot, plain, request.allowed().contains(KindGroup.PLACES), ZoneOffset.UTC)
@@ -109,7 +109,7 @@ public final class Search {
     /** The times that a place filter matches. */
     public static SearchApi.Visits findVisits(SearchApi.ReadVisits request, IndexSnapshot snapshot) {
         Requests.check(request);
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), ZoneOffset.UTC));
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));
         List<Period> visits = new Places(visible).filter(request.place()).visits();
         if (visits.isEmpty()) {
             throw Fault.missing(

@@ -12,7 +12,9 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Answers the calls of {@link FeedApi}. */
 public final class FeedVerticle extends VerticleBase {
@@ -33,6 +35,7 @@ public final class FeedVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(FeedApi.HEAD, this::head);
         bus.answer(FeedApi.CHANGES, this::changes);
+        bus.answer(FeedApi.CHAT_FILES, this::listChatFiles);
         bus.answer(FeedApi.DAYS, items::ofDays);
         bus.answer(FeedApi.ITEMS, request -> {
             Runnable answered = request.interactive() ? throttle.asked() : () -> {};
@@ -83,6 +86,15 @@ public final class FeedVerticle extends VerticleBase {
                         request.generation(),
                         request.limit())
                 .map(FeedApi.Changes::new);
+    }
+
+    private Future<FeedApi.ChatFiles> listChatFiles(FeedApi.ReadChatFiles request) {
+        return queries.list(
+                        "chat_files",
+                        row -> Map.entry(row.getUUID(0), row.getString(1).intern()),
+                        request.owner().shard())
+                .map(files -> new FeedApi.ChatFiles(files.stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first))));
     }
 
     private static String[] codes(Set<ObservationKind> kinds) {

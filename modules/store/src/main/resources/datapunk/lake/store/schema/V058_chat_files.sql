@@ -48,10 +48,12 @@ from chat_file_source c
 cross join lateral (
     select from reading r
     cross join lateral (
-        select from support u
-        where u.shard_key = r.shard_key and u.stream = c.stream and u.day = item_day_of(c.t) and u.reading_id = r.id
+        -- The order forces the primary key. Without statistics, the planner would read all days of the reading.
+        select day, reading_id from support u
+        where u.shard_key = r.shard_key and u.stream = c.stream and (u.day, u.reading_id) >= (item_day_of(c.t), r.id)
+        order by day, reading_id
         limit 1) u
-    where r.shard_key = c.shard_key and r.content = c.content
+    where r.shard_key = c.shard_key and r.content = c.content and u.day = item_day_of(c.t) and u.reading_id = r.id
     limit 1) supported;
 
 -- elsewhere: it was also imported from outside of chats. exclusive: it is certain to have come only from chats.
@@ -79,10 +81,11 @@ language sql stable rows 1 as $$
     where $2 = any (c.conversations) or c.conversations = '{}' and c.is_unique and a ->> 'folder' <> ''
 $$;
 
+-- This function and those below allow only hash joins, because the planner cannot estimate their rows.
 -- The versions of items that some rows of support stand for. If keys are given, only those with such an attribute.
 create function supported_items(supports support[], keys text[] default null)
 returns table (reading uuid, stream int, t timestamptz, id uuid, parent uuid, attributes jsonb)
-language sql stable set enable_nestloop = off set jit = off as $$
+language sql stable set enable_nestloop = off set enable_mergejoin = off set jit = off as $$
     with numbered as materialized (
         select d.day, i.*
         from (select distinct shard_key, stream, day from unnest($1)) d
@@ -97,7 +100,7 @@ language sql stable set enable_nestloop = off set jit = off as $$
         from (select reading_id, stream, day, members || ''::bytea as bits from unnest($1) offset 0) u
         cross join lateral (
             select generate_series(8 * b, 8 * b + 7) as place
-            from generate_series(0, length(u.bits) - 1) b
+            from generate_series(length(u.bits) - length(ltrim(u.bits, '\x00')), length(rtrim(u.bits, '\x00')) - 1) b
             where get_byte(u.bits, b) <> 0) p
         where get_bit(u.bits, p.place) = 1
     )
@@ -169,7 +172,7 @@ $$;
 
 -- Rates the items of some kinds in some imports. Without the kind chat it is faster, and errs towards privacy.
 create function find_chat_files(shard int, imports uuid[], kinds text[]) returns setof chat_file_source
-language sql stable strict set enable_nestloop = off set jit = off as $$
+language sql stable strict set enable_nestloop = off set enable_mergejoin = off set jit = off as $$
     with lines as materialized (
         select row_number() over () as line, l.import_id, l.reading_id as reading, r.content, l.format, l.message, p.path,
                path_container(p.path) as container, r.left_out + r.deleted + r.rejected > 0 or r.partial or not r.complete
@@ -267,7 +270,7 @@ $$;
 
 -- Records the chat files of imports that have ended, and the other sources of the chat files among their items.
 create function record_chat_files(shard int, imports uuid[]) returns void
-language sql set enable_nestloop = off set jit = off as $$
+language sql set enable_nestloop = off set enable_mergejoin = off set jit = off as $$
     select pg_advisory_xact_lock(hashtextextended('chat files', $1));
 
     delete from chat_file_source
@@ -330,19 +333,16 @@ language sql set enable_nestloop = off set jit = off as $$
     on conflict do nothing;
 $$;
 
--- The chat files of some kinds, including those that running imports have stored so far.
-create function private_chat_files(shard int, kinds text[])
-returns table (stream int, t timestamptz, id uuid, elsewhere boolean) language sql stable set jit = off as $$
-    select stream, t, id, bool_or(elsewhere)
-    from (select stream, t, id, elsewhere
-          from chat_file
-          where shard_key = $1 and stream = any (array(select id from stream where shard_key = $1 and kind = any ($2)))
-          union all
-          select stream, t, id, false
-          from find_chat_files($1, (select array_agg(id) from import
-                                    where shard_key = $1 and status in ('queued', 'running', 'waiting')), $2)
-          where certainty > 0) f
-    group by stream, t, id
+-- The chat files of some kinds that running imports have stored so far. The view has them once these have ended.
+create function importing_chat_files(shard int, kinds text[]) returns table (stream int, t timestamptz, id uuid)
+language sql stable as $$
+    select stream, t, id
+    from find_chat_files($1, (select array_agg(id) from import
+                              where shard_key = $1 and status in ('queued', 'running', 'waiting')), $2)
+    where certainty > 0
 $$;
 
 select record_chat_files(shard_key, array_agg(id)) from import where status in ('done', 'failed', 'cancelled') group by shard_key;
+
+-- The IDs of the places that a link hides. An ID is a position, so it keeps working if the place drifts or is deleted.
+alter table share_link add column hidden_places text[] not null default '{}';

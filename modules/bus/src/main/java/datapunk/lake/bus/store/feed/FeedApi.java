@@ -6,6 +6,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -38,7 +39,20 @@ public final class FeedApi {
     /** Returns where the user was, according to all stays and moves. */
     public static final Call<ReadTrack, Track> TRACK = new Call<>("store.feed.track", DEADLINE);
 
+    /** Returns the items that keys read as chats: those that came only with a chat export, except for photos. */
+    public static final Call<ReadChatFiles, ChatFiles> CHAT_FILES = new Call<>("store.feed.chatfiles", DEADLINE);
+
     private FeedApi() {}
+
+    /** Requests the files of an account's chats. */
+    public record ReadChatFiles(Owner owner) implements BusMessage {}
+
+    /** The code of each file's own kind, by the ID of its item. */
+    public record ChatFiles(Map<UUID, String> kinds) implements BusMessage {
+        public ChatFiles {
+            kinds = Map.copyOf(kinds);
+        }
+    }
 
     /** A position in the feed. */
     public record Watermark(long generation, long stream, int day) {

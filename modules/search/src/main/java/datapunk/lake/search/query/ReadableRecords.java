@@ -1,0 +1,33 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.Kinds;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What a caller may read. A file of a chat counts as a chat, whatever its kind. The index does not have that fact,
+ * because it can change while the item stays the same.
+ *
+ * @param kinds a mask of {@link Kinds}
+ * @param fileKinds the same for the kinds of the files
+ */
+record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> files) {
+    static ReadableRecords load(Set<KindGroup> allowed, IndexSnapshot snapshot) {
+        long kinds = Kinds.of(allowed);
+        Map<UUID, String> files = Long.bitCount(kinds) == Kinds.COUNT
+                ? Map.of()
+                : snapshot.listChatFiles().kinds();
+        long fileKinds = files.values().stream().distinct().mapToLong(Kinds::of).reduce(0, (a, b) -> a | b);
+        return new ReadableRecords(kinds, allowed.contains(KindGroup.CHATS), fileKinds, files.keySet());
+    }
+
+    boolean contains(Columns document) throws IOException {
+        long kind = 1L << document.kind();
+        return (fileKinds & kind) != 0 && files.contains(document.key().id()) ? hasChats : (kinds & kind) != 0;
+    }
+}
