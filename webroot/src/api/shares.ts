@@ -1,4 +1,4 @@
-import type { View } from '../shared/view'
+import type { SharedPhoto, View } from '../shared/view'
 import type { Address } from './devices'
 import { getJson, postJson, send } from './http'
 
@@ -14,8 +14,8 @@ export interface SharedLive {
   device?: string
 }
 
-/** `photos: true` stands for all that may be shared. */
-export type ShareRequest = ((SharedDays & { photos?: string[] | true }) | SharedLive) & { title?: string; expires?: string; password?: string }
+/** `photos: true` stands for all that may be shared, except the pictures of chats. */
+export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | SharedLive) & { title?: string; expires?: string; password?: string }
 
 export interface Share {
   id: string
@@ -25,6 +25,9 @@ export interface Share {
   to: string | null
   device: string | null
   photos: number
+  /** Only in the list of links. */
+  chat_photos?: number
+  hidden_places: string[]
   password: boolean
   created: string
   expires: string
@@ -35,8 +38,17 @@ export interface Share {
 /** The only response that holds the URL. `qr` has the rows of its QR code. */
 export type CreatedShare = Share & Address & { qr?: string[] }
 
-/** What a visitor gets, and how many items the privacy zones removed or shortened. */
-export type Preview = View & { withheld: { stays: number; routes: number; photos: number } }
+/** A place of the shared days. It is also `hidden` if a place nearby is. */
+export interface PlaceChoice {
+  id: string
+  name: string
+  town: string
+  often_slept_at: boolean
+  hidden: boolean
+}
+
+/** What a visitor gets, how many items were removed or shortened, and what the owner decides one by one. */
+export type Preview = View & { withheld: { stays: number; routes: number; photos: number }; choices: { places: PlaceChoice[]; chat_photos: SharedPhoto[] } }
 
 const PATH = '/api/shares'
 

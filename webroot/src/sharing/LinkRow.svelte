@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Share } from '../api/shares'
+  import Trouble from '../devices/Trouble.svelte'
   import { dateTime } from '../logic/format'
   import { ago } from '../logic/live'
   import { devices } from '../state/devices.svelte'
@@ -12,7 +13,7 @@
 
   const name = $derived(linkName(share))
   const content = $derived(share.kind === 'live' ? [share.device ? (devices.find(share.device)?.name ?? share.device) : w.family.newest] : [daysText(share), s.photos(share.photos)])
-  const facts = $derived([w.sharing.kinds[share.kind], ...content, share.password ? s.password : s.noPassword].filter((fact) => fact !== name))
+  const facts = $derived([w.sharing.kinds[share.kind], ...content, ...(share.hidden_places.length ? [s.hiddenPlaces(share.hidden_places.length)] : []), share.password ? s.password : s.noPassword].filter((fact) => fact !== name))
   const ending = $derived(share.expired ? s.remove : s.revoke)
 </script>
 
@@ -21,6 +22,7 @@
     <p class:dim={share.expired}><b><bdi>{name}</bdi></b></p>
     <p class="dim">{facts.join(' · ')}</p>
     <p class="dim">{(share.expired ? s.expired : s.expires)(dateTime(share.expires))} · {share.last_used ? s.used(ago(share.last_used, devices.now)) : s.unused}</p>
+    {#if share.chat_photos && !share.expired}<Trouble>{s.chatPhotos(share.chat_photos)}</Trouble>{/if}
   </div>
   <p class="tools">
     {#if !share.expired}<button class="button" aria-label="{w.sharing.preview}: {name}" onclick={onpreview}>{w.sharing.preview}</button>{/if}

@@ -1,20 +1,22 @@
 <script lang="ts">
-  import { clock, dayOf, longDay } from '../logic/format'
+  import { clock, dateTime, dayOf, longDay } from '../logic/format'
   import SelectMark from '../photos/SelectMark.svelte'
   import Thumbnail from '../photos/Thumbnail.svelte'
-  import type { SharedDay } from '../shared/view'
+  import type { SharedDay, SharedPhoto } from '../shared/view'
   import { w } from '../words'
   import { LIMITS } from './links'
 
-  /** Chooses among the photos of these days. The arrow keys go from one to the next. */
-  let { days, chosen, onchoose }: { days: SharedDay[]; chosen: string[]; onchoose: (ids: string[]) => void } = $props()
+  /** Chooses among the photos of these days. Pictures from chats are only chosen one by one. The arrow keys go from one to the next. */
+  let { days, fromChats, chosen, onchoose }: { days: SharedDay[]; fromChats: SharedPhoto[]; chosen: string[]; onchoose: (ids: string[]) => void } = $props()
   const s = w.sharing.picker
   let focused = $state(0)
   let grid = $state<HTMLElement>()
 
-  const photos = $derived(days.flatMap(({ date, photos }) => photos.map(({ id, time, zone }) => ({ id, label: s.photo(`${longDay(dayOf(date))}, ${clock(time, zone)}`) }))))
+  const own = $derived(days.flatMap(({ date, photos }) => photos.map(({ id, time, zone }) => ({ id, label: s.photo(`${longDay(dayOf(date))}, ${clock(time, zone)}`) }))))
+  const photos = $derived([...own, ...fromChats.map(({ id, time }) => ({ id, label: s.chatPhoto(dateTime(time)) }))])
   const isChosen = $derived(new Set(chosen))
   const isFull = $derived(chosen.length >= Math.min(photos.length, LIMITS.photos))
+  const remaining = $derived(isFull ? [] : own.map(({ id }) => id).filter((id) => !isChosen.has(id)))
 
   function toggle(id: string, index: number) {
     focused = index
@@ -36,17 +38,21 @@
 {#if photos.length}
   <p class="count">
     <span role="status">{s.chosen(chosen.length, photos.length)}</span>
-    <button type="button" class="link" onclick={() => onchoose(isFull ? [] : photos.slice(0, LIMITS.photos).map(({ id }) => id))}>{isFull ? s.none : s.all}</button>
+    {#if own.length || chosen.length}
+      <button type="button" class="link" onclick={() => onchoose(remaining.length ? [...chosen, ...remaining].slice(0, LIMITS.photos) : [])}>{remaining.length ? s.all : s.none}</button>
+    {/if}
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <div class="grid" role="group" aria-label={s.label} bind:this={grid} {onkeydown} data-testid="photo-picker">
     {#each photos as { id, label }, i (id)}
       <div class="photo" class:chosen={isChosen.has(id)} title={label}>
         <Thumbnail fileId={id} />
+        {#if i >= own.length}<span class="small badge" aria-hidden="true">{s.chat}</span>{/if}
         <SelectMark {label} checked={isChosen.has(id)} isTabStop={i === Math.min(focused, photos.length - 1)} onclick={() => toggle(id, i)} />
       </div>
     {/each}
   </div>
+  {#if fromChats.length}<p class="small">{s.fromChats(fromChats.length)}</p>{/if}
   <p class="small dim">{s.copies} {photos.length > LIMITS.photos ? s.most(LIMITS.photos) : ''}</p>
 {:else}
   <p class="dim">{s.empty}</p>
@@ -69,6 +75,15 @@
 
   .photo {
     position: relative;
+  }
+
+  .badge {
+    position: absolute;
+    bottom: var(--s8);
+    inset-inline-end: var(--s8);
+    padding: 0 var(--s4);
+    border-radius: var(--r);
+    background: var(--sheet);
   }
 
   .chosen {

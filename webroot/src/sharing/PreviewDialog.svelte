@@ -33,7 +33,7 @@
 
 <dialog bind:this={dialog} {onclose} aria-labelledby={id} data-testid="preview">
   <div class="bar">
-    <p><b {id}>{s.title}</b> <span class="small dim">{preview.latest ? withheldText(preview.latest.withheld) : ''}</span></p>
+    <p><b {id}>{s.title}</b> <span class="small dim">{preview.latest ? withheldText(preview.latest.withheld, preview.latest.choices.places) : ''}</span></p>
     <button class="button plain icon tool" aria-label={s.close} title={s.close} onclick={() => dialog.close()}><X size={20} strokeWidth={1.75} /></button>
   </div>
   <div class="view">

@@ -10,6 +10,7 @@
   import type { LinkDraft } from './link-draft.svelte'
   import { lifetimeText, LIMITS } from './links'
   import PhotoPicker from './PhotoPicker.svelte'
+  import PlaceSwitches from './PlaceSwitches.svelte'
   import PreviewDialog from './PreviewDialog.svelte'
   import ShareSummary from './ShareSummary.svelte'
 
@@ -24,8 +25,8 @@
   let hasZone = $state<boolean | undefined>()
   listZones().then((all) => (hasZone = all.some((zone) => zone.enabled)), (e: unknown) => (problem = sharingError(e)))
 
-  /** The chosen photos are only known once the days have been checked. */
-  const isReady = $derived(draft.hasValidScope && (!draft.hasPhotos || !!draft.checked))
+  /** The hidden places and the chosen photos are only known once the days have been checked. */
+  const isReady = $derived(draft.hasValidScope && (draft.isLive || !!draft.checked))
 
   $effect(() => draft.check())
 
@@ -73,10 +74,11 @@
     </label>
   </div>
   <p class="small dim" {id} hidden={!draft.password}>{s.passwordHint(LIMITS.shortestPassword)}</p>
+  {#if draft.hasValidScope && draft.places.length}<PlaceSwitches {draft} />{/if}
   {#if !draft.isLive && hasPhotos()}
     <Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (draft.hasPhotos = on)} />
     {#if draft.hasPhotos && draft.checked}
-      <PhotoPicker days={draft.checked.days} chosen={draft.photos} onchoose={(ids) => (draft.photos = ids)} />
+      <PhotoPicker days={draft.checked.days} fromChats={draft.checked.choices.chat_photos} chosen={draft.photos} onchoose={(ids) => (draft.photos = ids)} />
     {:else if draft.hasPhotos && draft.hasValidScope && !draft.checkError}
       <div class="skeleton"></div>
     {/if}

@@ -13,7 +13,7 @@
 
   const { checked } = $derived(draft)
   const total = (part: 'stays' | 'routes') => checked?.days.reduce((sum, day) => sum + day[part].length, 0) ?? 0
-  const withheld = $derived(checked ? withheldText(checked.withheld) : '')
+  const withheld = $derived(checked ? withheldText(checked.withheld, draft.places) : '')
 </script>
 
 <div class="summary" data-testid="share-summary">
@@ -28,7 +28,7 @@
       {:else if !checked.position}<Trouble>{s.noPosition}</Trouble>{/if}
     {:else}
       {#if checked.days.length}<p>{s.shows(total('stays'), total('routes'))} {withheld || (hasZone ? s.nothingWithheld : '')}</p>
-      {:else}<Trouble>{withheld ? s.allHidden : s.empty}</Trouble>{/if}
+      {:else}<Trouble>{draft.places.length ? s.allPlacesHidden : withheld ? s.allHidden : s.empty}</Trouble>{/if}
       {#if draft.hasPhotos && checked.withheld.photos}<p>{s.photosWithheld(checked.withheld.photos)}</p>{/if}
       {#if dayOf(draft.to) >= today()}<p>{s.ongoing}</p>{/if}
     {/if}

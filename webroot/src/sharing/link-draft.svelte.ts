@@ -1,4 +1,4 @@
-import { type Preview, previewRequest, type ShareRequest } from '../api/shares'
+import { type PlaceChoice, type Preview, previewRequest, type ShareRequest } from '../api/shares'
 import type { ShareSubject } from './dialog.svelte'
 import { sharingError } from './errors'
 import { daysProblem, expiryAfter, LIFETIMES } from './links'
@@ -22,6 +22,11 @@ export class LinkDraft {
   /** What the link would show with all of its photos. Undefined while it is being checked. */
   checked = $state.raw<Preview | undefined>()
   checkError = $state('')
+  /** Those of the last check. They stay listed during the next one. */
+  places = $state.raw<PlaceChoice[]>([])
+  #isHidden = $state<Record<string, boolean>>({})
+  /** A text, so that a check with the same places does not start another. */
+  readonly #hiddenIds = $derived(this.places.flatMap((place) => (this.hides(place) ? [place.id] : [])).join())
   #picked = $state.raw<string[]>([])
   #attempt = $state(0)
   /** The first check starts at once. */
@@ -47,12 +52,21 @@ export class LinkDraft {
 
   /** The chosen photos, without those that other days have taken out of the picker. */
   get photos(): string[] {
-    const offered = this.hasPhotos ? (this.checked?.days ?? []).flatMap((day) => day.photos) : []
+    const offered = this.hasPhotos && this.checked ? [...this.checked.days.flatMap((day) => day.photos), ...this.checked.choices.chat_photos] : []
     return offered.map(({ id }) => id).filter((id) => this.#picked.includes(id))
   }
 
   set photos(ids: string[]) {
     this.#picked = ids
+  }
+
+  /** A place where the user often sleeps is hidden until they decide otherwise. */
+  hides(place: PlaceChoice): boolean {
+    return this.#isHidden[place.id] ?? place.often_slept_at
+  }
+
+  setHidden(place: PlaceChoice, isHidden: boolean): void {
+    this.#isHidden[place.id] = isHidden
   }
 
   /** The request without its password, which a preview does not need. */
@@ -71,7 +85,7 @@ export class LinkDraft {
     const request = this.hasValidScope && this.#scope(this.hasPhotos || [])
     let isWanted = true
     ;[this.checked, this.checkError] = [undefined, '']
-    const load = () => request && previewRequest(request).then((preview) => isWanted && (this.checked = preview), (e: unknown) => isWanted && (this.checkError = sharingError(e)))
+    const load = () => request && previewRequest(request).then((preview) => isWanted && ([this.checked, this.places] = [preview, preview.choices.places]), (e: unknown) => isWanted && (this.checkError = sharingError(e)))
     const timer = setTimeout(load, this.#pause)
     this.#pause = TYPING_PAUSE
     return () => {
@@ -81,6 +95,6 @@ export class LinkDraft {
   }
 
   #scope(photos: string[] | true): ShareRequest {
-    return this.isLive ? { live: true, ...(this.device && { device: this.device }) } : { from: this.from, to: this.to, photos }
+    return this.isLive ? { live: true, ...(this.device && { device: this.device }) } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean) }
   }
 }

@@ -1,4 +1,4 @@
-import type { Preview, Share, SharedDays } from '../api/shares'
+import type { PlaceChoice, Preview, Share, SharedDays } from '../api/shares'
 import { dayOf, dayRange } from '../logic/format'
 import { locale } from '../logic/locale'
 import { w } from '../words'
@@ -34,9 +34,9 @@ export const daysText = ({ from, to }: Pick<Share, 'from' | 'to'>): string => (f
 /** A link without a title is named after what it shows. */
 export const linkName = (share: Share): string => share.title || daysText(share) || w.sharing.kinds.live
 
-/** What the privacy zones remove from the stays and routes, or the empty text. */
-export function withheldText({ stays, routes }: Preview['withheld']): string {
+/** What the privacy zones and hidden places remove from the stays and routes, or the empty text. */
+export function withheldText({ stays, routes }: Preview['withheld'], places: PlaceChoice[] = []): string {
   const s = w.sharing.summary
   const parts = [...(stays ? [s.stays(stays)] : []), ...(routes ? [s.routes(routes)] : [])]
-  return parts.length ? s.withheld(w.list(parts)) : ''
+  return parts.length ? (places.some((place) => place.hidden) ? s.withheldWithPlaces : s.withheld)(w.list(parts)) : ''
 }

@@ -2,6 +2,7 @@ package datapunk.lake.app.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.APIResponse;
@@ -11,11 +12,14 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,30 @@ class SharingIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
+        Path chat = Files.createDirectories(folder.resolve("WhatsApp Chat - Ada"));
+        Files.writeString(
+                chat.resolve("_chat.txt"), "[13/05/2021, 11:00:00] Ada: \u200e<attached: 00000001-view.jpg>\n");
+        Files.write(
+                chat.resolve("00000001-view.jpg"),
+                TestPhoto.at("2021-05-13T10:00:00Z").bytes());
+        Files.writeString(folder.resolve("weekends.csv"), listWeekendPoints());
         lake.load(PhotoLibrary.write(folder));
+    }
+
+    /** Three more weeks at home, but with each weekend in Leiden and its Saturday afternoon in Haarlem. */
+    private static String listWeekendPoints() {
+        var csv = new StringBuilder("time,latitude,longitude,accuracy\n");
+        Instant monday = Instant.parse("2021-05-24T00:00:00Z");
+        for (int quarter = 0; quarter < 21 * 96; quarter++) {
+            int hour = quarter / 4 % 168;
+            String position =
+                    hour >= 132 && hour < 136 ? "52.38,4.64" : hour >= 114 && hour < 160 ? "52.16,4.49" : "52.09,5.12";
+            csv.append(monday.plusSeconds(900L * quarter))
+                    .append(',')
+                    .append(position)
+                    .append(",10\n");
+        }
+        return csv.toString();
     }
 
     private static Locator named(BrowserSession session, AriaRole role, String name) {
@@ -75,8 +102,12 @@ class SharingIT extends BrowserTestCase {
             session.page.getByLabel("Title").fill(NAME);
             named(session, AriaRole.SWITCH, "Include photos").click();
             session.button("Select all").click();
+            Locator fromChat = named(session, AriaRole.CHECKBOX, "Picture from a chat");
+            session.awaitText("leaves out 1 picture from chats");
+            assertThat(fromChat).not().isChecked();
+            assertThat(named(session, AriaRole.SWITCH, "Show ")).isChecked();
             session.button("Select none").click();
-            session.byTestId("select-mark").press("Space");
+            fromChat.press("Space");
             session.awaitText("1 of ");
             session.checkPage("share-dialog");
 
@@ -96,9 +127,32 @@ class SharingIT extends BrowserTestCase {
             named(session, AriaRole.LINK, "All share links").click();
             assertThat(session.byTestId("share-link")).containsText(NAME);
             assertThat(session.byTestId("share-link")).containsText("1 photo · No password");
+            assertThat(session.byTestId("share-link")).containsText("includes 1 picture from chats");
             session.checkPage("sharing");
             revoke(session);
             Await.until("the link is refused", () -> visit(session, url).status() == 404);
+        }
+    }
+
+    @Test
+    void aPlaceWhereTheUserOftenSleepsIsHiddenUnlessItIsSwitchedOn() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.go("#/day/2021-06-05").button("Share this day").click();
+            Locator flat =
+                    session.byTestId("share-places").getByRole(AriaRole.SWITCH).first();
+            assertThat(flat).hasAccessibleDescription(Pattern.compile("You often sleep here"));
+            assertThat(flat).not().isChecked();
+            session.awaitText("Places that visitors see: 1 of 2");
+            session.checkPage("share-places-phone");
+            flat.click();
+            session.awaitText("Places that visitors see: 2 of 2");
+            flat.click();
+
+            String view = visit(session, createLink(session)).text();
+            assertTrue(view.contains("Haarlem"), view);
+            assertFalse(view.contains("Leiden") || view.contains("4.49,"), view);
+            assertThat(session.go("#/sharing").byTestId("share-link")).containsText("1 hidden place");
+            revoke(session);
         }
     }
 

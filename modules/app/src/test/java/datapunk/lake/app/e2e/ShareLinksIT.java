@@ -118,6 +118,7 @@ class ShareLinksIT {
                 "{\"stays\":2,\"routes\":2,\"photos\":0}",
                 preview.getJsonObject("withheld").encode());
         preview.remove("withheld");
+        preview.remove("choices");
         assertEquals(view, preview);
     }
 

@@ -3,12 +3,14 @@ package datapunk.lake.app.e2e;
 import static datapunk.lake.app.e2e.MemberLake.json;
 import static datapunk.lake.app.e2e.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,6 +135,51 @@ class SharedPhotosIT {
         assertEquals(List.of(), listIds(all));
         assertEquals(404, fetch(all, findId("cafe")));
         owner.send("DELETE", "/api/privacy-zones/" + zone, "");
+    }
+
+    @Test
+    void aPictureOfAChatIsSharedOnlyIfItIsPicked() throws IOException {
+        String id = lake.load(new ChatArchives(folder).writeIphone()).getString("id");
+        String picture = findId(ChatArchives.PICTURE.replace(".jpg", ""));
+        ShareLink all = ShareLink.create(owner, "{'from':'2021-05-03','photos':true}");
+        ShareLink picked = ShareLink.create(owner, "{'from':'2021-05-03','photos':['" + picture + "']}");
+
+        assertEquals(List.of(findId("cafe"), findId("inferred")), listIds(all));
+        assertEquals(List.of(404, 200), List.of(fetch(all, picture), fetch(picked, picture)));
+        assertEquals(0, all.listed().getInteger("chat_photos"));
+        var program = new LakeProgram(folder.resolve("data"), lake.database().url());
+        assertTrue(program.run("share").out().contains("1 photo (1 from chats)"));
+        lake.client.remove("chats", Optional.of(id));
+        String said = program.run("share", "day", "2021-05-03", "--photos").out();
+        assertTrue(said.contains("Left out: 1 picture from chats.") && said.contains("2021-05-03, 2 photos"), said);
+        lake.client.undo(id);
+        lake.settle();
+    }
+
+    @Test
+    void aHiddenPlaceTakesItsRoutesAndPhotosAlong() {
+        JsonArray places = json(200, owner.send("POST", "/api/shares/preview", "{'from':'2021-05-03'}"))
+                .getJsonObject("choices")
+                .getJsonArray("places");
+        assertEquals(1, places.size(), "the home is no choice");
+        String cafe = places.getJsonObject(0).getString("id");
+        String hiding = "{'from':'2021-05-03','hidden_places':['" + cafe + "'],'photos':";
+        ShareLink link = ShareLink.create(owner, hiding + "true}");
+
+        assertEquals(List.of(), link.list("stays"));
+        assertEquals(List.of(), listIds(link));
+        assertEquals(2, link.list("routes").size());
+        assertTrue(SharedLife.measureNearest(link.view(), SharedLife.CAFE_LON) > 190);
+        assertFalse(link.view().encode().contains(cafe));
+        assertEquals(
+                "photo-not-shareable",
+                problem(400, owner.send("POST", "/api/shares", hiding + "['" + findId("cafe") + "']}")));
+        String unknown = "{'from':'2021-05-03','hidden_places':['zzzzzzzzz']}";
+        assertEquals(200, owner.send("POST", "/api/shares/preview", unknown).statusCode());
+        assertEquals("hidden-place-unknown", problem(400, owner.send("POST", "/api/shares", unknown)));
+        assertEquals(
+                1,
+                ShareLink.create(owner, "{'from':'2021-05-03'}").list("stays").size());
     }
 
     @Test

@@ -48,6 +48,9 @@ final class DaysView {
     private final LakeSnapshot snapshot;
     private final RouteClipper clipper;
     private final ShareContent.Days content;
+    /** Empty for a visitor, whose link lists its photos one by one. */
+    private final Optional<LinkChoices> choices;
+
     private final Localities localities = new Localities(Gazetteer.load());
     private final Map<LocalDate, DayParts> shown = new TreeMap<>();
     private final ViewBounds bounds = new ViewBounds();
@@ -61,7 +64,8 @@ final class DaysView {
 
     private record DayParts(List<SharedStay> stays, List<SharedRoute> routes, List<SharedPhoto> photos) {}
 
-    DaysView(LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Days content) {
+    DaysView(LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Days content, Optional<LinkChoices> choices) {
+        this.choices = choices;
         this.snapshot = snapshot;
         this.clipper = clipper;
         this.content = content;
@@ -85,12 +89,18 @@ final class DaysView {
         if (content.photos().filter(List::isEmpty).isEmpty()) {
             UUID[] items =
                     content.photos().map(some -> some.toArray(UUID[]::new)).orElse(null);
-            snapshot.rows(DaysView.class, "photos", first, last, items).forEach(this::addPhoto);
+            snapshot.rows(DaysView.class, "photos", first, last, items, choices.isPresent())
+                    .forEach(this::addPhoto);
         }
         List<SharedDay> result = new ArrayList<>();
         shown.forEach((date, day) -> result.add(new SharedDay(date, day.stays(), day.routes(), day.photos())));
         var withheld = new SharedView.Withheld(hiddenTimes.size(), withheldRoutes, withheldPhotos);
-        return new SharedView(result, Optional.empty(), bounds.toBox(), withheld);
+        return new SharedView(
+                result,
+                Optional.empty(),
+                bounds.toBox(),
+                withheld,
+                choices.map(LinkChoices::build).orElse(SharedView.Choices.NONE));
     }
 
     /** One of so many points of each route is shown. */
@@ -108,13 +118,15 @@ final class DaysView {
         long end = readMillis(row, LifeScan.END);
         int lon = row.getInteger(LifeScan.OWN);
         int lat = row.getInteger(LifeScan.OWN + 1);
-        if (clipper.hides(lon / 1e7, lat / 1e7)) {
+        Locality locality = localities.at(lon, lat);
+        String name = Objects.requireNonNullElseGet(row.getString(LifeScan.OWN + 2), () -> localities.area(lon, lat));
+        boolean isHidden = clipper.hides(lon / 1e7, lat / 1e7);
+        choices.ifPresent(all -> all.addPlace(lon, lat, name, locality.town(), isHidden));
+        if (isHidden) {
             hiddenTimes.put(start, end);
             return;
         }
         visibleTimes.merge(start, end, Math::max);
-        Locality locality = localities.at(lon, lat);
-        String name = Objects.requireNonNullElseGet(row.getString(LifeScan.OWN + 2), () -> localities.area(lon, lat));
         for (LocalDay day : selectOverlapping(days, start, end)) {
             bounds.add(lon / 1e7, lat / 1e7);
             partsOf(day.date())
@@ -184,18 +196,23 @@ final class DaysView {
         double lon = row.getInteger("lon") / 1e7;
         double lat = row.getInteger("lat") / 1e7;
         boolean isRotated = row.getBoolean("rotated");
+        var photo = new SharedPhoto(
+                new ItemId(time, row.getUUID("id")),
+                new ItemId(row.getLong("file_stored"), row.getUUID("file_id")),
+                List.of(row.getArrayOfUUIDs("items")),
+                findTimeZone(lon, lat),
+                lon,
+                lat,
+                row.getInteger(isRotated ? "height" : "width"),
+                row.getInteger(isRotated ? "width" : "height"));
+        if (row.getBoolean("is_from_chat")) {
+            choices.ifPresent(all -> all.addChatPhoto(photo));
+            if (content.photos().isEmpty()) {
+                return;
+            }
+        }
         bounds.add(lon, lat);
-        partsOf(LocalDate.ofEpochDay(row.getInteger("day")))
-                .photos()
-                .add(new SharedPhoto(
-                        new ItemId(time, row.getUUID("id")),
-                        new ItemId(row.getLong("file_stored"), row.getUUID("file_id")),
-                        List.of(row.getArrayOfUUIDs("items")),
-                        findTimeZone(lon, lat),
-                        lon,
-                        lat,
-                        row.getInteger(isRotated ? "height" : "width"),
-                        row.getInteger(isRotated ? "width" : "height")));
+        partsOf(LocalDate.ofEpochDay(row.getInteger("day"))).photos().add(photo);
     }
 
     private static boolean covers(NavigableMap<Long, Long> periods, long time) {

@@ -38,6 +38,7 @@ final class LiveView {
                 .filter(found -> !clipper.hides(found.lon(), found.lat()));
         var bounds = new ViewBounds();
         position.ifPresent(shown -> bounds.add(shown.lon(), shown.lat()));
-        return new SharedView(List.of(), position, bounds.toBox(), new SharedView.Withheld(0, 0, 0));
+        return new SharedView(
+                List.of(), position, bounds.toBox(), new SharedView.Withheld(0, 0, 0), SharedView.Choices.NONE);
     }
 }

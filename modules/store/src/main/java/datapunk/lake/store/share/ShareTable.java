@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
 import datapunk.lake.bus.store.share.SharedView;
+import datapunk.lake.geo.privacy.HiddenArea;
 import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
@@ -22,11 +23,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Answers the calls of {@link ShareApi}. */
 public final class ShareTable {
@@ -56,8 +59,8 @@ public final class ShareTable {
         bus.answer(ShareApi.CREATE, this::create);
         bus.answer(
                 ShareApi.LIST,
-                asked -> queries.list("shares", ShareTable::read, asked.owner().shard())
-                        .map(ShareApi.Shares::new));
+                asked -> queries.list("shares", row -> row, asked.owner().shard())
+                        .map(ShareTable::readAll));
         bus.answer(
                 ShareApi.REVOKE,
                 asked -> writes.list(
@@ -74,17 +77,28 @@ public final class ShareTable {
         bus.answer(
                 ShareApi.VIEW,
                 asked -> snapshots.read(
-                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content())));
+                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content(), false)));
+        bus.answer(
+                ShareApi.PREVIEW,
+                asked -> snapshots.read(
+                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content(), true)));
     }
 
-    private static SharedView view(LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content) {
-        var clipper = new RouteClipper(zones.stream()
+    private static SharedView view(
+            LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content, boolean isForOwner) {
+        List<HiddenArea> areas = zones.stream()
                 .filter(PrivacyZone::enabled)
                 .map(PrivacyZone::hiddenArea)
-                .toList());
+                .toList();
         return switch (content) {
-            case ShareContent.Days days -> new DaysView(snapshot, clipper, days).build();
-            case ShareContent.Live live -> LiveView.build(snapshot, clipper, live);
+            case ShareContent.Days days -> {
+                List<HiddenArea> all = new ArrayList<>(areas);
+                all.addAll(ZoneReader.surround(snapshot, days.hiddenPlaces()));
+                Optional<LinkChoices> choices =
+                        isForOwner ? Optional.of(new LinkChoices(snapshot, new RouteClipper(areas))) : Optional.empty();
+                yield new DaysView(snapshot, new RouteClipper(all), days, choices).build();
+            }
+            case ShareContent.Live live -> LiveView.build(snapshot, new RouteClipper(areas), live);
         };
     }
 
@@ -96,6 +110,9 @@ public final class ShareTable {
     }
 
     private static Checked check(LakeSnapshot snapshot, ShareContent content) {
+        if (content instanceof ShareContent.Days days) {
+            LinkChoices.requirePlaces(snapshot, days.hiddenPlaces());
+        }
         List<PrivacyZone> zones = ZoneReader.read(snapshot);
         return new Checked(
                 content instanceof ShareContent.Days days ? choosePhotos(snapshot, zones, days) : content,
@@ -108,7 +125,7 @@ public final class ShareTable {
             return days;
         }
         List<SharedView.SharedPhoto> shown =
-                view(snapshot, zones, days).photos().toList();
+                view(snapshot, zones, days, true).photos().toList();
         if (shown.size() > ShareApi.MAX_PHOTOS) {
             throw ShareApi.TOO_MANY_PHOTOS.exception();
         }
@@ -118,11 +135,11 @@ public final class ShareTable {
             throw Fault.user(
                             "photo-not-shareable",
                             refused.size() + " of the chosen photos cannot be shared. A photo must be from these"
-                                    + " days, and have a position outside your privacy zones.")
+                                    + " days, and have a position outside your privacy zones and hidden places.")
                     .exception();
         }
         List<UUID> items = shown.stream().map(photo -> photo.id().item()).toList();
-        return new ShareContent.Days(days.first(), days.last(), Optional.of(items));
+        return new ShareContent.Days(days.first(), days.last(), Optional.of(items), days.hiddenPlaces());
     }
 
     private Future<Share> insert(ShareApi.CreateShare asked, Checked checked) {
@@ -149,8 +166,18 @@ public final class ShareTable {
                         homes.stream().map(PrivacyZone::id).toArray(UUID[]::new),
                         homes.stream().map(PrivacyZone::lon).toArray(Double[]::new),
                         homes.stream().map(PrivacyZone::lat).toArray(Double[]::new),
-                        homes.stream().map(PrivacyZone::radius).toArray(Integer[]::new))
+                        homes.stream().map(PrivacyZone::radius).toArray(Integer[]::new),
+                        days.map(ShareContent.Days::hiddenPlaces)
+                                .orElse(List.of())
+                                .toArray(String[]::new))
                 .map(created -> created.stream().findAny().orElseThrow(TOO_MANY::exception));
+    }
+
+    private static ShareApi.Shares readAll(List<Row> rows) {
+        return new ShareApi.Shares(
+                rows.stream().map(ShareTable::read).toList(),
+                rows.stream()
+                        .collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getInteger("chat_photos"))));
     }
 
     private static Share requireOne(List<Share> found) {
@@ -170,7 +197,10 @@ public final class ShareTable {
         ShareContent content = first == null
                 ? new ShareContent.Live(Optional.ofNullable(row.getString("device")), created)
                 : new ShareContent.Days(
-                        first, row.getLocalDate("last_day"), Optional.of(List.of(row.getArrayOfUUIDs("photos"))));
+                        first,
+                        row.getLocalDate("last_day"),
+                        Optional.of(List.of(row.getArrayOfUUIDs("photos"))),
+                        List.of(row.getArrayOfStrings("hidden_places")));
         return new Share(
                 new Owner(row.getInteger("shard_key")),
                 row.getUUID("id"),

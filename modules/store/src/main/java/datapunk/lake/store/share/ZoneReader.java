@@ -51,6 +51,18 @@ final class ZoneReader {
         return zones;
     }
 
+    /** The areas that hide some places, each as the smallest zone would. */
+    static List<HiddenArea> surround(LakeSnapshot snapshot, List<String> places) {
+        if (places.isEmpty()) {
+            return List.of();
+        }
+        String secret = snapshot.rows(ZoneReader.class, "zone_homes").getFirst().getString(0);
+        return places.stream()
+                .map(place -> PlaceId.position(PlaceId.cell(place)))
+                .map(middle -> HiddenArea.around(middle[0], middle[1], PrivacyZone.MIN_RADIUS, secret))
+                .toList();
+    }
+
     private static List<Centre> readHomes(Row account) {
         List<Centre> homes = new ArrayList<>();
         for (String place : account.getArrayOfStrings(1)) {

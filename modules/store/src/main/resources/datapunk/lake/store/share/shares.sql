@@ -1,1 +1,11 @@
-select * from share_link where shard_key = $1 order by created desc, id
+-- A link names one item of each photo, and any other item of that photo can be from a chat.
+select s.*, (
+    select count(distinct chosen)::int
+    from unnest(s.photos) chosen
+    cross join lateral (select shard_key, photo_id from photo_part where id = chosen offset 0) p
+    cross join lateral (select shard_key, id from photo_part where photo_id = p.photo_id offset 0) part
+    cross join lateral (select from chat_file f where f.shard_key = $1 and f.id = part.id limit 1) f
+    where p.shard_key = $1 and part.shard_key = $1) as chat_photos
+from share_link s
+where s.shard_key = $1
+order by s.created desc, s.id

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 record ShareRequest(String title, ShareContent content, Instant expires, Optional<String> password) {
     private static final int MAX_DAYS = 366;
     private static final int MAX_LIVE_DAYS = 30;
+    private static final int MAX_HIDDEN_PLACES = 200;
     private static final int MIN_PASSWORD = 8;
     private static final int MAX_PASSWORD = 200;
     private static final Pattern PASSWORD =
@@ -30,7 +31,7 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
         boolean isLive = Boolean.TRUE.equals(JsonBody.of(ctx).getValue("live"));
         BodyFields body = isLive
                 ? new BodyFields(ctx, "live", "device", "title", "expires", "password")
-                : new BodyFields(ctx, "from", "to", "photos", "title", "expires", "password", "live");
+                : new BodyFields(ctx, "from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
         body.findFlag("live");
         ShareContent content = isLive
                 ? new ShareContent.Live(
@@ -68,7 +69,17 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
                     case JsonArray ids -> Optional.of(parsePhotos(ids));
                     default -> throw BodyFields.invalid("photos", PHOTO_IDS);
                 };
-        return new ShareContent.Days(first, last, photos);
+        return new ShareContent.Days(first, last, photos, parseHiddenPlaces(body));
+    }
+
+    private static List<String> parseHiddenPlaces(BodyFields body) {
+        String expected = "a list of at most " + MAX_HIDDEN_PLACES + " IDs from GET /api/places";
+        JsonArray ids = body.find("hidden_places", JsonArray.class, expected, list -> list.size() <= MAX_HIDDEN_PLACES)
+                .orElseGet(JsonArray::new);
+        if (!ids.stream().allMatch(id -> id instanceof String text && text.matches("[0-9a-z]{1,9}"))) {
+            throw BodyFields.invalid("hidden_places", expected);
+        }
+        return ids.stream().map(String.class::cast).distinct().toList();
     }
 
     private static Optional<LocalDate> findDate(BodyFields body, String field) {

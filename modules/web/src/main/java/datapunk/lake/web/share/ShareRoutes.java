@@ -58,13 +58,15 @@ public final class ShareRoutes {
 
     private void list(RoutingContext ctx) {
         readAll(ctx)
-                .map(all -> all.stream().map(ShareRoutes::describe).toList())
+                .map(all -> all.shares().stream()
+                        .map(share -> describe(share)
+                                .put("chat_photos", all.chatPhotos().get(share.id())))
+                        .toList())
                 .onComplete(shares -> ZoneRoutes.send(ctx, 200, JsonObject.of("shares", shares)), ctx::fail);
     }
 
-    private Future<List<Share>> readAll(RoutingContext ctx) {
-        return bus.ask(ShareApi.LIST, new ShareApi.ListShares(Caller.of(ctx).owner()))
-                .map(ShareApi.Shares::shares);
+    private Future<ShareApi.Shares> readAll(RoutingContext ctx) {
+        return bus.ask(ShareApi.LIST, new ShareApi.ListShares(Caller.of(ctx).owner()));
     }
 
     private void create(RoutingContext ctx) {
@@ -96,7 +98,7 @@ public final class ShareRoutes {
     private void preview(RoutingContext ctx) {
         UUID id = BodyFields.readId(ctx, ShareApi.UNKNOWN);
         readAll(ctx)
-                .map(all -> all.stream()
+                .map(all -> all.shares().stream()
                         .filter(share -> share.id().equals(id))
                         .findAny()
                         .orElseThrow(ShareApi.UNKNOWN::exception))
@@ -105,7 +107,7 @@ public final class ShareRoutes {
     }
 
     private Future<Void> sendPreview(RoutingContext ctx, ViewJson.Heading heading) {
-        return views.read(Caller.of(ctx).owner(), heading.content(), Responses.scopeOf(ctx))
+        return views.preview(Caller.of(ctx).owner(), heading.content(), Responses.scopeOf(ctx))
                 .compose(view -> views.send(ctx, Caller.of(ctx).owner(), heading, view, true));
     }
 
@@ -141,12 +143,14 @@ public final class ShareRoutes {
                 json.put("from", days.first().toString())
                         .put("to", days.last().toString())
                         .putNull("device")
-                        .put("photos", days.photos().orElseThrow().size());
+                        .put("photos", days.photos().orElseThrow().size())
+                        .put("hidden_places", days.hiddenPlaces());
             case ShareContent.Live live ->
                 json.putNull("from")
                         .putNull("to")
                         .put("device", live.device().orElse(null))
-                        .put("photos", 0);
+                        .put("photos", 0)
+                        .put("hidden_places", List.of());
         }
         return json.put("password", share.passwordHash().isPresent())
                 .put("created", share.created().toString())

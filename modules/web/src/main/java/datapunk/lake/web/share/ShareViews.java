@@ -1,6 +1,7 @@
 package datapunk.lake.web.share;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
@@ -77,10 +78,18 @@ public final class ShareViews {
 
     /** What a link with this content would show. The memory of its rows is freed at once, because only the view remains. */
     Future<SharedView> read(Owner owner, ShareContent content, RequestScope request) {
+        return ask(ShareApi.VIEW, new ShareApi.ReadView(owner, content), request);
+    }
+
+    /** The same with the owner's choices. */
+    Future<SharedView> preview(Owner owner, ShareContent content, RequestScope request) {
+        return ask(ShareApi.PREVIEW, new ShareApi.ReadView(owner, content), request);
+    }
+
+    private Future<SharedView> ask(
+            Call<ShareApi.ReadView, SharedView> call, ShareApi.ReadView view, RequestScope request) {
         RequestScope query = request.openChild();
-        return bus.ask(ShareApi.VIEW, new ShareApi.ReadView(owner, content), query)
-                .andThen(_ -> query.close())
-                .recover(ShareViews::explain);
+        return bus.ask(call, view, query).andThen(_ -> query.close()).recover(ShareViews::explain);
     }
 
     /** Sends a view of an owner's data; fault {@code share-busy} if no memory becomes free for it. */

@@ -55,6 +55,7 @@ final class ViewJson {
                 out.writeNumberField("routes", view.withheld().routes());
                 out.writeNumberField("photos", view.withheld().photos());
                 out.writeEndObject();
+                new ViewJson(out).writeChoices(view.choices());
             }
             out.writeEndObject();
         } catch (IOException e) {
@@ -80,6 +81,19 @@ final class ViewJson {
                 view.days().stream().mapToLong(ViewJson::sumMetres).sum());
         writeOptional("position", view.position(), this::writePosition);
         writeArray("days", view.days(), this::writeDay);
+    }
+
+    private void writeChoices(SharedView.Choices choices) throws IOException {
+        out.writeObjectFieldStart("choices");
+        writeArray("places", choices.places(), place -> {
+            out.writeStringField("id", place.id());
+            out.writeStringField("name", place.name());
+            out.writeStringField("town", place.town());
+            out.writeBooleanField("often_slept_at", place.isOftenSleptAt());
+            out.writeBooleanField("hidden", place.isHidden());
+        });
+        writeArray("chat_photos", choices.chatPhotos(), this::writePhoto);
+        out.writeEndObject();
     }
 
     private static long sumMetres(SharedDay day) {

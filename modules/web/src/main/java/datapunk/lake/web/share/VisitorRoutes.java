@@ -137,7 +137,7 @@ public final class VisitorRoutes {
         if (last.isBefore(first)) {
             throw PHOTO_UNKNOWN.exception();
         }
-        return views.read(share.owner(), new ShareContent.Days(first, last, days.photos()), scope)
+        return views.read(share.owner(), new ShareContent.Days(first, last, days.photos(), days.hiddenPlaces()), scope)
                 .map(view -> view.photos()
                         .filter(photo -> photo.id().equals(id))
                         .findAny()

@@ -35,7 +35,12 @@ class ShareViewsVerticleTest {
 
     /** A view that has the number of its query as the count of withheld stays. */
     private static SharedView viewOf(int query) {
-        return new SharedView(List.of(), Optional.empty(), Optional.empty(), new SharedView.Withheld(query, 0, 0));
+        return new SharedView(
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                new SharedView.Withheld(query, 0, 0),
+                SharedView.Choices.NONE);
     }
 
     /** The running query may have read the lake before a zone was added. */

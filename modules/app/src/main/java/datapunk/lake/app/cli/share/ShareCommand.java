@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = ZonesCommand.class)
 public final class ShareCommand implements Runnable {
-    private static final String PHOTOS = "Include the photos that were taken outside your privacy zones.";
+    private static final String PHOTOS = "Include the photos from outside your privacy zones, except those of chats.";
 
     @Mixin
     GlobalOptions shared = new GlobalOptions();

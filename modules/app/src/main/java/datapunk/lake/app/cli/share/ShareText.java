@@ -48,8 +48,10 @@ final class ShareText {
             default -> "live position" + (link.getValue("device") instanceof String device ? " of " + device : "");
         };
         int photos = link.getInteger("photos", 0);
+        int fromChats = link.getInteger("chat_photos", 0);
         return shown
                 + (photos == 0 ? "" : ", " + TextFormat.number(photos, "photo"))
+                + (fromChats == 0 ? "" : " (" + TextFormat.number(fromChats) + " from chats)")
                 + (link.getBoolean("password", false) ? ", with a password" : "");
     }
 
@@ -70,6 +72,16 @@ final class ShareText {
         if (withheld.stream().anyMatch(entry -> !entry.getValue().equals(0))) {
             out.say("Left out or shortened for privacy: " + count(withheld::getInteger) + ".");
         }
+        JsonObject choices = view.getJsonObject("choices");
+        int fromChats = choices.getJsonArray("chat_photos").size();
+        if (fromChats > 0) {
+            out.say("Left out: " + TextFormat.number(fromChats, "picture")
+                    + " from chats. To share such pictures, pick them one by one in the web interface.");
+        }
+        objects(choices.getJsonArray("places"))
+                .filter(place -> place.getBoolean("often_slept_at"))
+                .forEach(place -> out.say("Visitors see " + place.getString("name")
+                        + ", where you often sleep. To hide it, add a privacy zone or share in the web interface."));
     }
 
     private static int sumSizes(JsonObject view, String field) {

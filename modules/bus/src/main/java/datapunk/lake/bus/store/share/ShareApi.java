@@ -8,6 +8,7 @@ import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -43,6 +44,9 @@ public final class ShareApi {
     /** Builds what a link shows now. */
     public static final Call<ReadView, SharedView> VIEW = new Call<>("store.share.view", TIMEOUT);
 
+    /** Builds the same with its owner's choices. */
+    public static final Call<ReadView, SharedView> PREVIEW = new Call<>("store.share.preview", TIMEOUT);
+
     private ShareApi() {}
 
     /** Asks to create a link. All photos means those that may be shared now. */
@@ -58,10 +62,11 @@ public final class ShareApi {
     /** Asks for the links of an account. */
     public record ListShares(Owner owner) implements BusMessage {}
 
-    /** The links of an account. */
-    public record Shares(List<Share> shares) implements BusMessage {
+    /** The links of an account, and how many pictures of chats each has. */
+    public record Shares(List<Share> shares, Map<UUID, Integer> chatPhotos) implements BusMessage {
         public Shares {
             shares = List.copyOf(shares);
+            chatPhotos = Map.copyOf(chatPhotos);
         }
     }
 

@@ -11,11 +11,14 @@ public sealed interface ShareContent {
     /**
      * The stays and routes of some local days.
      *
-     * @param photos an item of each photo that is shown; empty for all photos
+     * @param photos an item of each photo that is shown; empty for all photos but those of chats
+     * @param hiddenPlaces the IDs of places that are hidden like privacy zones
      */
-    record Days(LocalDate first, LocalDate last, Optional<List<UUID>> photos) implements ShareContent {
+    record Days(LocalDate first, LocalDate last, Optional<List<UUID>> photos, List<String> hiddenPlaces)
+            implements ShareContent {
         public Days {
             photos = photos.map(List::copyOf);
+            hiddenPlaces = List.copyOf(hiddenPlaces);
         }
 
         @Override

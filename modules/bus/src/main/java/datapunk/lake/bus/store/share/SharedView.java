@@ -17,9 +17,14 @@ import java.util.stream.Stream;
  * @param days only those with something to show
  * @param bounds of what is shown
  * @param withheld for the owner alone
+ * @param choices for the owner alone, and empty except in a preview
  */
 public record SharedView(
-        List<SharedDay> days, Optional<SharedPosition> position, Optional<Area.Box> bounds, Withheld withheld)
+        List<SharedDay> days,
+        Optional<SharedPosition> position,
+        Optional<Area.Box> bounds,
+        Withheld withheld,
+        Choices choices)
         implements BusMessage {
     public SharedView {
         days = List.copyOf(days);
@@ -65,6 +70,29 @@ public record SharedView(
 
     /** The live position, with its accuracy in metres. */
     public record SharedPosition(double lon, double lat, long time, Optional<Double> accuracy) {}
+
+    /**
+     * What the owner decides one by one.
+     *
+     * @param places those outside the privacy zones, in the order of their first stay
+     * @param chatPhotos the pictures of chats that were chosen, or that a request for all photos has left out
+     */
+    public record Choices(List<PlaceChoice> places, List<SharedPhoto> chatPhotos) {
+        /** Nothing to decide. */
+        public static final Choices NONE = new Choices(List.of(), List.of());
+
+        public Choices {
+            places = List.copyOf(places);
+            chatPhotos = List.copyOf(chatPhotos);
+        }
+    }
+
+    /**
+     * A place of the shared days.
+     *
+     * @param isHidden whether the link hides it, which may be because of a place nearby
+     */
+    public record PlaceChoice(String id, String name, String town, boolean isOftenSleptAt, boolean isHidden) {}
 
     /** How many stays and photos were left out, and how many moves were shortened or left out. */
     public record Withheld(int stays, int routes, int photos) {}

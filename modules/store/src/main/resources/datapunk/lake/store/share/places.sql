@@ -1,0 +1,1 @@
+select distinct lon, lat from stay where shard_key = $1
