@@ -3370,6 +3370,7 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/ImportId'}
       - {$ref: '#/components/parameters/Kind'}
+      - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
     delete:
       tags: [imports]
       operationId: removeKindOfImport
@@ -4393,6 +4394,7 @@ paths:
   /api/kinds/{kind}:
     parameters:
       - {$ref: '#/components/parameters/Kind'}
+      - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
     delete:
       tags: [imports]
       operationId: removeKind
@@ -6954,7 +6956,7 @@ components:
       properties:
         ids:
           type: array
-          description: IDs of entries, photos, emails, contacts or search results.
+          description: IDs of entries, photos, emails, contacts, conversations or search results.
           minItems: 1
           maxItems: 100
           items: {type: string}
@@ -6965,7 +6967,7 @@ components:
       properties:
         ids:
           type: array
-          description: IDs of entries, photos, emails, contacts or search results.
+          description: IDs of entries, photos, emails, contacts, conversations or search results.
           minItems: 1
           maxItems: 100
           items: {type: string}
@@ -6976,6 +6978,16 @@ components:
           enum: [auto, keep, drop]
           default: auto
         dryRun: {type: boolean, default: false, description: 'Gives the same reply, but changes nothing.'}
+        attachments: {type: boolean, default: false, description: Also deletes the pictures and files of chat messages.}
+    AttachmentOutcome:
+      type: object
+      description: What became of the pictures and files of chat messages.
+      required: [deleted, kept, shared, keptIds]
+      properties:
+        deleted: {type: integer}
+        kept: {type: integer, description: How many stay because `attachments` was not set.}
+        shared: {type: integer, description: How many stay because another message uses them or they may come from elsewhere.}
+        keptIds: {type: array, items: {type: string}, description: The first 100 of the kept ones.}
     RemovedItem:
       type: object
       required: [id, kind, title, time, deleted, removed]
@@ -6985,11 +6997,13 @@ components:
         title: {type: string, description: 'Empty for a deleted item, except in the reply to its deletion.'}
         time: {type: [string, 'null'], format: date-time}
         deleted: {type: boolean}
+        conversation: {type: boolean, description: Whether it is a whole conversation.}
         removed: {type: string, format: date-time, description: When it was hidden or deleted.}
     ItemOutcome:
       type: object
       required: [items, files]
       properties:
+        attachments: {$ref: '#/components/schemas/AttachmentOutcome'}
         items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
         files:
           type: array
@@ -7406,6 +7420,7 @@ components:
       properties:
         removed: {type: integer, description: Number of removed records.}
         imports: {type: array, items: {type: string, format: uuid}, description: The imports that contained such data.}
+        attachments: {$ref: '#/components/schemas/AttachmentOutcome'}
     Undone:
       type: object
       required: [id, removed]
