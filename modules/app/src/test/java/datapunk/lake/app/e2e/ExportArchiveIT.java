@@ -78,6 +78,12 @@ class ExportArchiveIT {
         upload("clean.zip", cleanUpload);
         upload("points.csv", points().getBytes(UTF_8));
         sendFriend();
+        for (String areas : List.of("/api/privacy-zones", "/api/geofences")) {
+            assertEquals(
+                    201,
+                    http.post(areas, JsonObject.of("name", "Clinic", "lon", 12.5, "lat", 51.4))
+                            .statusCode());
+        }
         assertEquals(201, http.post("/api/corrections", new JsonObject(EDITS)).statusCode());
         remove("hide", "Bilberry");
         remove("delete", "Damson");
@@ -129,11 +135,14 @@ class ExportArchiveIT {
 
     /** The rows of the latest account, without what depends on the lake's own history. */
     private static List<String> rows(LakeUnderTest lake, String table) {
-        // A device arrives as a removed one, without its key and settings.
-        String ofDevice = table.equals("live_device") ? ",key_hash,key_expires,settings,removed,friends" : "";
+        String ofTable = switch (table) {
+            case "live_device" -> ",key_hash,key_expires,settings,removed,friends"; // it arrives as a removed one
+            case "privacy_zone" -> ",id";
+            default -> "";
+        };
         return lake.database()
                 .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (to_jsonb(x)"
-                        + " - '{shard_key,number,readings,contents,uploads,created" + ofDevice
+                        + " - '{shard_key,number,readings,contents,uploads,created" + ofTable
                         + "}'::text[])::text as r from "
                         + table
                         + " x where shard_key = (select max(shard_key) from account)) y")

@@ -15,6 +15,7 @@ record KeyReachCheck(Household household, Account member) {
             from information_schema.columns
             where table_schema = current_schema() and table_name = any ('{%s}') and data_type = 'text'
               and column_name in ('name', 'title', 'body', 'label', 'subject', 'message', 'fragment', 'path', 'browser')
+              and table_name <> 'consumer' -- its names identify code
             """;
 
     private static final String INVALIDATE = """

@@ -15,9 +15,6 @@ import java.util.UUID;
 
 /** Reads the privacy zones of an account: the stored ones, and one for each other home. */
 final class ZoneReader {
-    /** The middle of a home drifts as points are added. Within this distance it is the same home; metres. */
-    private static final int SAME_HOME = 100;
-
     private ZoneReader() {}
 
     /** All zones, homes first. */
@@ -77,7 +74,7 @@ final class ZoneReader {
     }
 
     private static boolean isAt(Centre home, double lon, double lat) {
-        return Geodesy.distanceMetres(home.lon(), home.lat(), lon, lat) <= SAME_HOME;
+        return Geodesy.distanceMetres(home.lon(), home.lat(), lon, lat) <= PrivacyZone.SAME_HOME;
     }
 
     private static PrivacyZone createDefault(Centre home, String secret) {
