@@ -4373,6 +4373,7 @@ paths:
       operationId: listKinds
       x-access: member
       summary: List the kinds of data that an import can skip, and what each includes.
+      description: Albums have the kind `memory`, but belong to `photos`.
       responses:
         '200':
           description: The kinds of data, which are the same for all accounts.
@@ -6164,6 +6165,7 @@ components:
         days: {type: integer}
         bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}}
         features: {type: object, description: Counts by kind., additionalProperties: {type: integer}}
+        albums: {type: integer, description: 'How many records of the kind `memory` are albums, which belong to `photos`.'}
         sources:
           type: array
           items:

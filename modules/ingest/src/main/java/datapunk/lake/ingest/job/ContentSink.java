@@ -20,6 +20,7 @@ import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.kind.KindGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -129,7 +130,7 @@ final class ContentSink implements Sink {
         return switch (record) {
             case PositionRecord _ -> ObservationKind.FIX;
             case MeasurementRecord m -> m.kind();
-            case ItemRecord item -> item.kind();
+            case ItemRecord item -> KindGroup.selectAs(item.kind(), item.feed().name());
         };
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.mcp.tool;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -40,6 +41,19 @@ public final class StatisticsTool {
         records.fieldNames().removeIf(kind -> records.getLong(kind) <= 0);
     }
 
+    /** Albums belong to photos, and the other memories to places. */
+    private static void countMemories(LakeView view, JsonObject summary, JsonObject records) {
+        String kind = ObservationKind.MEMORY.code();
+        long albums = summary.getLong("albums", 0L);
+        long others = summary.getJsonObject("features").getLong(kind, 0L) - albums;
+        long readable = (view.allows(KindGroup.PHOTOS) ? albums : 0) + (view.allows(KindGroup.PLACES) ? others : 0);
+        if (readable > 0) {
+            records.put(kind, readable);
+        } else {
+            records.remove(kind);
+        }
+    }
+
     private static JsonObject statistics(LakeView view, Arguments arguments) {
         int only = arguments.integer("year", 0);
         if (only != 0 && !view.allows(KindGroup.PLACES)) {
@@ -50,6 +64,7 @@ public final class StatisticsTool {
         summary.getJsonObject("features").stream()
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
+        countMemories(view, summary, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
         if (!view.allows(KindGroup.PLACES)) {

@@ -71,7 +71,8 @@ public final class Schema {
             "V056_conversations",
             "V057_unchanged_parts",
             "V058_chat_files",
-            "V059_mark_scopes");
+            "V059_mark_scopes",
+            "V060_albums");
 
     private Schema() {}
 

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param leftOut number of records of these kinds
  * @param settings the read options and masking rules that were applied
  * @param masked number of masked values, if they were counted
+ * @param selectable the kinds by which its records are left out or removed
  */
 record Reading(
         UUID id,
@@ -41,16 +42,13 @@ record Reading(
         Set<ObservationKind> without,
         long leftOut,
         ReadSettings settings,
-        OptionalLong masked) {
+        OptionalLong masked,
+        Set<ObservationKind> selectable) {
 
     /** Whether it is the reading of an import that leaves out these kinds: it has everything else, and none of them. */
     boolean leavesOut(Set<ObservationKind> unwanted) {
         return without.equals(
-                complete
-                        ? unwanted.stream()
-                                .filter(kind -> observations.getOrDefault(kind.code(), 0L) > 0)
-                                .collect(Collectors.toSet())
-                        : unwanted);
+                complete ? unwanted.stream().filter(selectable::contains).collect(Collectors.toSet()) : unwanted);
     }
 
     /** Whether a reader of this version would find no more in the content than this complete reading did. */

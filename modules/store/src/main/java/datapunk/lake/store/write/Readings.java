@@ -79,7 +79,8 @@ final class Readings {
                         KindCodes.of(found.getArray(14)),
                         found.getLong(15),
                         new ReadSettings(StoredJson.options(found.getString(16)), found.getInt(17), found.getInt(18)),
-                        found.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(found.getLong(19))));
+                        found.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(found.getLong(19)),
+                        KindCodes.of(found.getArray(20))));
             }
         }
         return readings;

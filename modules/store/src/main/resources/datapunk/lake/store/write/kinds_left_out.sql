@@ -2,13 +2,15 @@
 -- of fixes where there are any.
 with counted as (
     select r.shard_key, r.id, r.left_out,
-           array(select k from unnest(q.kinds || r.without) k where r.observations -> k is not null group by k order by k)
+           array(select k from unnest(q.kinds || r.without) k where counts -> k is not null group by k order by k)
                as without,
            least(greatest(r.records - r.rejected - r.deleted - r.left_out, 0), (
-               select coalesce(sum((r.observations ->> k)::bigint), 0)
+               select coalesce(sum((counts ->> k)::bigint), 0)
                from unnest(q.kinds) k
-               where k <> all (r.without) and (k <> 'activity_sample' or r.observations -> 'fix' is null))) as n
-    from (select ?::text[] as kinds) q, reading r
+               where k <> all (r.without) and (k <> 'activity_sample' or counts -> 'fix' is null))
+               + case when 'media' = any (q.kinds) and 'media' = any (r.without)
+                      then stored_albums(r.shard_key, r.id) else 0 end) as n
+    from (select ?::text[] as kinds) q, reading r, selected_counts(r.observations, r.elements) counts
     where r.shard_key = ? and r.id = any (?)
 ), noted as (
     update reading r set without = c.without, left_out = r.left_out + c.n

@@ -8,7 +8,8 @@ set masked = case when l.status = 'done' then (?::bigint[])[array_position(?::in
     deleted = r.deleted + l.deleted, partial = l.partial,
     message = l.message, bytes = l.bytes, elements = l.elements, observations = l.observations,
     without = case when l.status <> 'done' then r.without
-        else array(select k from unnest(r.without) k where l.observations -> k is not null order by k) end,
+        else array(select k from unnest(r.without) k
+                   where selected_counts(l.observations, l.elements) -> k is not null order by k) end,
     due = case when l.rejected > 0 then (
         select min(substring(q.fragment from '^(?:time|start|start=\S+ end)=(\d{4}-\d\d-\d\dT[\d:.]+Z) ')::timestamptz)
         from quarantine q

@@ -6,5 +6,5 @@ select s.stream, t.kind, s.day,
                 0) as n,
        t.feed
 from (select distinct shard_key, stream, day from support where shard_key = ? and reading_id = any (?)) s
-join stream t on t.shard_key = s.shard_key and t.id = s.stream and t.kind = any (?)
+join stream t on t.shard_key = s.shard_key and t.id = s.stream and selected_kind(t.kind, t.feed) = any (?)
 order by s.stream, s.day

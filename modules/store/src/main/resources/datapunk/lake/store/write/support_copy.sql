@@ -3,4 +3,4 @@ insert into support (reading_id, shard_key, stream, day, n, members, first, last
 select ?, s.shard_key, s.stream, s.day, s.n, s.members, s.first, s.last
 from support s
 join stream t on t.shard_key = s.shard_key and t.id = s.stream
-where s.shard_key = ? and s.reading_id = ? and t.kind <> all (?)
+where s.shard_key = ? and s.reading_id = ? and selected_kind(t.kind, t.feed) <> all (?)

@@ -32,7 +32,8 @@ class ReadingTest {
                 Set.of(),
                 0,
                 ReadSettings.NONE,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Set.of(ObservationKind.FIX));
     }
 
     @Test
@@ -75,7 +76,8 @@ class ReadingTest {
                 Set.of(),
                 0,
                 ReadSettings.NONE,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Set.of());
         assertTrue(declined.suffices(NEW, false));
         assertFalse(declined.suffices(NEW, true));
     }
@@ -97,7 +99,8 @@ class ReadingTest {
                 Set.of(),
                 0,
                 ReadSettings.NONE,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Set.of());
         assertTrue(reading(OLD, true, 5).suffices(stricter, false));
         assertFalse(rejected.suffices(stricter, false));
     }
