@@ -29,6 +29,7 @@ export const purposes = {
   chat_file_source_pkey: 'Erkennt, ob ein Eintrag aus einem Chat stammt.',
   consumer_pkey: 'Findet den Stand der abgeleiteten Daten.',
   correction_pkey: 'Findet eine Korrektur.',
+  data_folder_pkey: 'Findet, wo ein Datenordner beim letzten Start lag.',
   day_change_gen: 'Listet geänderte Tage für Zeitleiste und Suche.',
   day_change_pkey: 'Hält fest, wann sich ein Tag zuletzt geändert hat.',
   device_day_pkey: 'Findet die Geräte, die einen Tag aufgezeichnet haben.',

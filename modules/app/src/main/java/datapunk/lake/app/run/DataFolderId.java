@@ -29,6 +29,15 @@ final class DataFolderId {
         }
     }
 
+    /** Whether a path holds a data folder that is not known to have this id. */
+    static boolean isOther(Path path, String id) {
+        try {
+            return !Files.readString(path.resolve(FILE)).strip().equals(id);
+        } catch (IOException _) {
+            return Files.exists(path.resolve(FILE));
+        }
+    }
+
     /** When the data folder got its id. */
     static Instant created(Path data) {
         try {

@@ -12,7 +12,9 @@ import datapunk.lake.pg.Database;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.transfer.DataFolderRows;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,6 +55,18 @@ final class SchemaUpdate {
             }
             steps.print("  updating the database …");
         });
+        updateFolderRows(database, lake);
+    }
+
+    private static void updateFolderRows(Database database, BackedUpLake lake) {
+        try (Connection connection = database.open()) {
+            new DataFolderRows(connection, lake.data(), lake.folderId())
+                    .update(path -> DataFolderId.isOther(path, lake.folderId()));
+        } catch (SQLException e) {
+            throw database.explain(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Whether there is data that the last backup does not have. */

@@ -28,6 +28,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "alert_rule",
             "api_key",
             "audit_entry",
+            "data_folder",
             "event_log",
             "generation",
             "lake",

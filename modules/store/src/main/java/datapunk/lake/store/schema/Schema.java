@@ -72,7 +72,8 @@ public final class Schema {
             "V057_unchanged_parts",
             "V058_chat_files",
             "V059_mark_scopes",
-            "V060_albums");
+            "V060_albums",
+            "V061_data_folders");
 
     private Schema() {}
 

@@ -1,0 +1,1 @@
+select unnest(paths) from data_folder where id = ?

@@ -1,0 +1,1 @@
+insert into data_folder (id, paths) values (?, ?) on conflict (id) do update set paths = excluded.paths
