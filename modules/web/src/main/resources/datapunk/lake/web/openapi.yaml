@@ -5328,7 +5328,12 @@ components:
           type: [boolean, array]
           items: {type: string}
           maxItems: 1000
-          description: IDs from `/api/photos`, or true for all that may be shared now. By default there are none.
+          description: IDs from `/api/photos`, or true for all that may be shared now, except pictures of chats. By default there are none.
+        hidden_places:
+          type: array
+          items: {type: string}
+          maxItems: 200
+          description: IDs from `/api/places` or a preview. The link hides each like a privacy zone.
         live: {type: boolean, description: Shares the current position.}
         device: {type: string, description: 'The device of a live link. By default, the own one that reported last.'}
         title: {type: string, maxLength: 100, description: Visitors see it.}
@@ -5348,6 +5353,8 @@ components:
         to: {type: [string, 'null'], format: date}
         device: {type: [string, 'null']}
         photos: {type: integer, description: The number of chosen photos.}
+        chat_photos: {type: integer, description: Only in the list. How many of them are from chats.}
+        hidden_places: {type: array, items: {type: string}}
         password: {type: boolean}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}
@@ -5403,6 +5410,34 @@ components:
             stays: {type: integer}
             routes: {type: integer}
             photos: {type: integer}
+        choices:
+          type: object
+          description: Only in a preview. What the owner decides one by one.
+          properties:
+            places:
+              type: array
+              description: The places of these days outside the privacy zones.
+              items:
+                type: object
+                properties:
+                  id: {type: string}
+                  name: {type: string}
+                  town: {type: string}
+                  often_slept_at: {type: boolean}
+                  hidden: {type: boolean, description: Also true if it is close to a hidden place.}
+            chat_photos:
+              type: array
+              description: The pictures of chats that were chosen, or that a request for all photos leaves out.
+              items:
+                type: object
+                properties:
+                  id: {type: string}
+                  time: {type: string, format: date-time}
+                  zone: {type: string}
+                  lon: {type: number}
+                  lat: {type: number}
+                  width: {type: integer}
+                  height: {type: integer}
     SharedDay:
       type: object
       required: [date, distance_m, stays, routes, photos]
