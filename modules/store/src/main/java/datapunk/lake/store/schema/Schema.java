@@ -73,7 +73,8 @@ public final class Schema {
             "V058_chat_files",
             "V059_mark_scopes",
             "V060_albums",
-            "V061_data_folders");
+            "V061_data_folders",
+            "V062_hidden_places");
 
     private Schema() {}
 

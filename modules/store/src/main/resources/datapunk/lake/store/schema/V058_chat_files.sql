@@ -343,6 +343,3 @@ language sql stable as $$
 $$;
 
 select record_chat_files(shard_key, array_agg(id)) from import where status in ('done', 'failed', 'cancelled') group by shard_key;
-
--- The IDs of the places that a link hides. An ID is a position, so it keeps working if the place drifts or is deleted.
-alter table share_link add column hidden_places text[] not null default '{}';
