@@ -8,14 +8,12 @@ import datapunk.lake.formats.archive.Packing;
 import datapunk.lake.formats.archive.StreamUnpacker;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
-import datapunk.lake.formats.documents.DocumentReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -100,12 +98,7 @@ final class ContentDispatcher {
 
     /** Photos and their sidecars take over the marks of their documents instead. */
     private boolean staysDocument(FormatReader reader, String path, long size, ContentHead head) {
-        return !MEDIA_FORMATS.contains(reader.format()) && isRemovedDocument(path, size, head);
-    }
-
-    private boolean isRemovedDocument(String path, long size, ContentHead head) {
-        Set<UUID> removed = visitor.listRemovedDocuments();
-        return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
+        return !MEDIA_FORMATS.contains(reader.format()) && visitor.isRemovedDocument(path, size, head);
     }
 
     private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
@@ -125,7 +118,7 @@ final class ContentDispatcher {
             Optional<Sink> begun = folder.get().begin(inside);
             if (reader.isLastResort() && begun.isPresent()) {
                 readers.wrongExport(in.head()).ifPresent(begun.get()::assumed);
-                if (isRemovedDocument(path, size, in.head())
+                if (visitor.isRemovedDocument(path, size, in.head())
                         && readers.find(in.head().named(path), Optional.empty()).isPresent()) {
                     begun.get()
                             .assumed(

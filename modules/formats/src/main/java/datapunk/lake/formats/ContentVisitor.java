@@ -2,8 +2,6 @@ package datapunk.lake.formats;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 
 /**
  * Receives the contents of a file: the file itself, or each entry when it is an archive. {@link FileWalker} calls it in
@@ -28,9 +26,9 @@ public interface ContentVisitor {
         reader.read(file, sink);
     }
 
-    /** The IDs of documents that must not be given to another reader, because the user has hidden or deleted them. */
-    default Set<UUID> listRemovedDocuments() {
-        return Set.of();
+    /** Whether the user has hidden or deleted this file as a document, so that no other reader may get it. */
+    default boolean isRemovedDocument(String path, long size, ContentHead head) {
+        return false;
     }
 
     /**

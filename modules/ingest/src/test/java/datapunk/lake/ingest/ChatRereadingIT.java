@@ -94,7 +94,7 @@ class ChatRereadingIT {
             lake.ask(RemovalApi.HIDE, select.apply("hidden.txt"));
             lake.ask(
                     RemovalApi.DELETE,
-                    new RemovalApi.Delete(select.apply("deleted.json"), OriginalsPolicy.KEEP, false));
+                    new RemovalApi.Delete(select.apply("deleted.json"), OriginalsPolicy.KEEP, false, false));
         }
         try (var lake = new RealLake(database)) {
             lake.ask(IngestApi.REREAD, new IngestApi.RereadImport(RealLake.OWNER, id, false, Set.of()));

@@ -12,11 +12,14 @@ public record ItemClient(LakeClient lake) {
     }
 
     /** Deletes entries, or only says what that would do. */
-    public JsonObject delete(List<String> ids, String originals, boolean dryRun) {
+    public JsonObject delete(List<String> ids, String originals, boolean attachments, boolean dryRun) {
         return lake.send(
                 "POST",
                 "/api/items/delete",
-                selection(ids).put("originals", originals).put("dryRun", dryRun));
+                selection(ids)
+                        .put("originals", originals)
+                        .put("attachments", attachments)
+                        .put("dryRun", dryRun));
     }
 
     /** Takes back hiding or deleting. */

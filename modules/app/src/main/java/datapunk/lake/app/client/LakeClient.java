@@ -156,7 +156,16 @@ public final class LakeClient implements AutoCloseable {
 
     /** Removes a kind of data from one import, or from all. @return {@code removed} and {@code imports} */
     public JsonObject remove(String kind, Optional<String> id) {
-        return send("DELETE", id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind), null);
+        return remove(kind, id, false);
+    }
+
+    /** The same, optionally with the attachments of chats. */
+    public JsonObject remove(String kind, Optional<String> id, boolean attachments) {
+        return send(
+                "DELETE",
+                id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind)
+                        + (attachments ? "?attachments=true" : ""),
+                null);
     }
 
     /** The folders whose new files are imported by themselves. */

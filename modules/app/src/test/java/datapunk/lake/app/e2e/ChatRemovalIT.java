@@ -6,11 +6,13 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -222,5 +224,95 @@ class ChatRemovalIT {
                                 "select string_agg(to_char(t at time zone 'UTC', 'HH24'), ',') from item where title = 'Joy' and geom is not null"));
         assertEquals(4, readMessages("Joy", "id").size());
         assertEquals("1", lake.database().queryText("select count(*) from fix"));
+    }
+
+    /** A chat with one message for each file. A picture is named by the time when it was taken. */
+    private static Path writeExport(String person, String... files) throws IOException {
+        String name = "WhatsApp Chat with " + person;
+        List<String> entries = new ArrayList<>(List.of(
+                name + ".txt",
+                IntStream.range(0, files.length)
+                        .mapToObj(i -> "23/05/2021, 11:1%d - %s: %s (file attached)\n".formatted(i, person, files[i]))
+                        .collect(Collectors.joining())));
+        Stream.of(files)
+                .distinct()
+                .forEach(file -> entries.addAll(List.of(file, file.substring(0, 2) + ":" + file.substring(2, 4))));
+        return new ChatArchives(folder).zip(name + ".zip", entries.toArray(String[]::new));
+    }
+
+    private static void assertFiles(String hour, String... names) {
+        assertEquals(
+                String.join(" ", names),
+                lake.database()
+                        .queryText("select coalesce(string_agg(distinct n, ' '), '') from stored_item,"
+                                + " coalesce(attributes ->> 'fileName', title) n where n like '" + hour + "%'"));
+    }
+
+    private static JsonObject deleteWithFiles(String id) {
+        return post("/api/items/delete", JsonObject.of("ids", List.of(id), "attachments", true));
+    }
+
+    private static void assertCounts(JsonObject reply, int deleted, int kept, int shared) {
+        assertEquals(
+                List.of(deleted, kept, shared),
+                Stream.of("deleted", "kept", "shared")
+                        .map(reply.getJsonObject("attachments")::getInteger)
+                        .toList());
+    }
+
+    @Test
+    void anAttachmentGoesWithItsLastMessageIfThatIsAskedFor() throws IOException {
+        lake.load(
+                writeExport("Kim", "0601.jpg", "0602.txt", "0602.txt", "0603.jpg", "0604.jpg"),
+                new ChatArchives(folder).zip("camera.zip", "0603.jpg", "06:03"));
+        List<String> ids = readMessages("Kim", "id");
+        change("hide", ids.get(2));
+        assertCounts(deleteWithFiles(ids.get(0)), 1, 0, 0);
+        assertCounts(deleteWithFiles(ids.get(1)), 0, 0, 1);
+        assertCounts(deleteWithFiles(ids.get(3)), 0, 0, 1);
+        JsonObject plain = change("delete", ids.get(4));
+        assertCounts(plain, 0, 1, 0);
+        assertFiles("06", "0602.txt", "0603.jpg", "0604.jpg");
+        assertCounts(deleteWithFiles(ids.get(2)), 1, 0, 0);
+        change(
+                "delete",
+                plain.getJsonObject("attachments").getJsonArray("keptIds").getString(0));
+        lake.load(writeExport("Kim", "0601.jpg", "0602.txt", "0602.txt", "0603.jpg", "0604.jpg", "0605.jpg"));
+        assertFiles("06", "0603.jpg", "0605.jpg");
+        assertEquals(
+                400,
+                http.post("/api/items/delete", JsonObject.of("ids", ids, "attachments", "yes"))
+                        .statusCode());
+    }
+
+    @Test
+    void laterAttachmentsOfADeletedConversationStayAway() throws IOException {
+        lake.load(writeExport("Lea", "0701.jpg", "0702.txt"), writeExport("Max", "0702.txt"));
+        String id = findChats("Lea").getFirst();
+        assertCounts(change("delete", id), 0, 1, 1);
+        assertCounts(deleteWithFiles(id), 1, 0, 1);
+        Path later = writeExport("Lea", "0701.jpg", "0702.txt", "0703.jpg", "0704.txt");
+        lake.load(later);
+        assertFiles("07", "0702.txt");
+        change("restore", id);
+        lake.load(later);
+        assertFiles("07", "0701.jpg", "0702.txt", "0703.jpg", "0704.txt");
+    }
+
+    @Test
+    void attachmentsOfRemovedChatsReturnOnlyWithTheChats() throws IOException {
+        lake.load(writeExport("Ned", "0802.txt", "0803.jpg"));
+        JsonObject report = lake.load(writeExport("Ola", "0801.jpg", "0802.txt"));
+        assertCounts(remove(report, "/kinds/chats"), 0, 1, 1);
+        assertFiles("08", "0801.jpg", "0802.txt", "0803.jpg");
+        assertCounts(remove(report, "/kinds/chats?attachments=true"), 1, 0, 1);
+        report = reread(reread(report, "zone=Asia/Tokyo"), "");
+        assertFiles("08", "0802.txt", "0803.jpg");
+        reread(report, "with=chats");
+        assertFiles("08", "0801.jpg", "0802.txt", "0803.jpg");
+        assertEquals(
+                400,
+                http.send(lake.request("/api/kinds/mail?attachments=true").DELETE())
+                        .statusCode());
     }
 }

@@ -118,7 +118,7 @@ class ImmichIT extends ImmichFixture {
         List<String> ids = column(photos(2017), "photos", "id");
         var items = new ItemClient(lake.client);
         items.hide(ids.subList(0, 1));
-        items.delete(ids.subList(1, 2), "auto", false);
+        items.delete(ids.subList(1, 2), "auto", false, false);
         assets.forEach(asset -> FakeImmich.touch(asset).put("fileCreatedAt", "2017-06-01T12:00:00Z"));
         assertEquals(0, sync(false));
         items.restore(ids.subList(0, 1));

@@ -92,7 +92,7 @@ class ImmichSyncIT extends ImmichFixture {
         JsonObject second = immich.add("second.jpg", "2003-01-02T12:00:00Z");
         immich.add("deleted.jpg", "2003-01-03T12:00:00Z");
         connect();
-        new ItemClient(lake.client).delete(column(photos(2003), "photos", "id").subList(2, 3), "auto", false);
+        new ItemClient(lake.client).delete(column(photos(2003), "photos", "id").subList(2, 3), "auto", false, false);
         immich.assets.remove(first.getString("id"));
         FakeImmich.touch(immich.add("new.jpg", "2003-01-04T12:00:00Z"));
         sync(false);
@@ -182,7 +182,7 @@ class ImmichSyncIT extends ImmichFixture {
                 .getFirst();
         String hidden = id(2006, "hidden.jpg");
         String raw = id(2007, "a.dng");
-        new ItemClient(lake.client).delete(List.of(id(2006, "deleted.jpg")), "auto", false);
+        new ItemClient(lake.client).delete(List.of(id(2006, "deleted.jpg")), "auto", false, false);
         new ItemClient(lake.client).hide(List.of(hidden));
         assertEquals(Instant.parse("2006-07-03T14:00:00Z"), start(shown));
 

@@ -167,6 +167,7 @@ final class ImportJob {
             noteFile("");
             folders.end(documents);
             committer.finish();
+            lines.marks().finish(request.id());
             int files = request.inputs().size();
             Optional<String> message = Stream.concat(failedFiles.message(files).stream(), lines.unusedOptions())
                     .reduce((a, b) -> a + " " + b);
@@ -299,6 +300,7 @@ final class ImportJob {
         try {
             folders.abandon(end, _ -> why);
             committer.finish();
+            lines.marks().finish(request.id());
         } catch (FaultException | Cancellation.CancelledException e) {
             LOG.fine(() -> "event=last-commit-missing import=" + request.id() + " reason=" + e.getMessage());
         }

@@ -3,10 +3,12 @@ package datapunk.lake.ingest.job;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.source.InputFile;
 import java.io.IOException;
@@ -112,8 +114,9 @@ final class ImportVisitor implements ContentVisitor {
     }
 
     @Override
-    public Set<UUID> listRemovedDocuments() {
-        return lines.marks().readSummary().documents();
+    public boolean isRemovedDocument(String path, long size, ContentHead head) {
+        Set<UUID> removed = lines.marks().readSummary().documents();
+        return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
     }
 
     static boolean isArchive(ContentInfo info) {

@@ -54,6 +54,13 @@ public final class ImportMarks {
         }
     }
 
+    /** Removes the attachments that belong to deleted messages, which is known only when all files are stored. */
+    public void finish(UUID importId) {
+        if (readSummary().tookAttachments()) {
+            store.ask(MarkApi.FINISH, new MarkApi.ImportEnd(owner, importId));
+        }
+    }
+
     /** Reads one file of a content. */
     public void read(ContentInfo info, FormatReader reader, Content file, Sink sink) throws IOException {
         ContentRead read = info.isWholeFolder() ? contents.get(info.path()) : contents.remove(info.path());

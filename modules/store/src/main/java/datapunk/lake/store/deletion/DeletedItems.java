@@ -1,8 +1,10 @@
 package datapunk.lake.store.deletion;
 
 import datapunk.lake.bus.store.Observations;
+import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
@@ -10,8 +12,10 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +112,40 @@ public record DeletedItems(Connection connection, int shard) {
         note(Map.of(reading, 0L)); // They are counted with the import.
         try (var statement = prepare("deleted_item_readings", listIds(observations))) {
             statement.setObject(3, reading);
+            statement.executeUpdate();
+        }
+    }
+
+    /** Records which files the messages name that a reading has reported, but that are not among the wanted ones. */
+    public void noteAttachments(UUID reading, Observations reported, Observations wanted) throws SQLException {
+        Set<Item> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+        kept.addAll(wanted.items());
+        List<Item> skipped = reported.items().stream()
+                .filter(item -> item.kind() == ObservationKind.CHAT
+                        && !kept.contains(item)
+                        && item.attributes().contains("\"attachments\""))
+                .toList();
+        if (skipped.isEmpty()) {
+            return;
+        }
+        try (var statement =
+                prepare("deleted_attachments", skipped.stream().map(Item::id).toList())) {
+            statement.setObject(
+                    3,
+                    skipped.stream()
+                            .map(item -> item.parent().orElse(item.id()))
+                            .toArray(UUID[]::new));
+            statement.setObject(
+                    4,
+                    skipped.stream()
+                            .mapToLong(item -> storedTime(item, item.span().start()))
+                            .toArray());
+            statement.setObject(
+                    5,
+                    skipped.stream()
+                            .map(item -> CleanJson.of(item.attributes()))
+                            .toArray(String[]::new));
+            statement.setObject(6, reading);
             statement.executeUpdate();
         }
     }

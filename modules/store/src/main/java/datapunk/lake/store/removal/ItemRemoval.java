@@ -3,10 +3,11 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.removal.MarkApi;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.model.ObservationKind;
@@ -33,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,6 +56,7 @@ final class ItemRemoval {
     private final TransactionChange change;
     private final RemovedList list;
     private final ConversationMarks conversations;
+    private final ChatAttachments attachments;
 
     ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
         this.connection = connection;
@@ -62,6 +65,7 @@ final class ItemRemoval {
         this.change = change;
         this.list = new RemovedList(connection, shard);
         this.conversations = new ConversationMarks(statements, shard);
+        this.attachments = new ChatAttachments(statements, shard);
         Locks.deletion(connection, shard);
     }
 
@@ -73,7 +77,7 @@ final class ItemRemoval {
         for (ItemId entry : entries.keySet()) {
             conversations.forEachPortion(conversations.listMarked(entry), this::hide);
         }
-        return new Outcome(removed, List.of());
+        return new Outcome(removed, List.of(), Attachments.NONE);
     }
 
     private void hide(List<Part> parts) throws SQLException {
@@ -89,25 +93,83 @@ final class ItemRemoval {
     }
 
     /** Deletes entries, each given with the IDs of its items. */
-    Outcome delete(Map<ItemId, List<ItemId>> entries, OriginalsPolicy originals) throws SQLException {
+    Outcome delete(Map<ItemId, List<ItemId>> entries, RemovalApi.Delete asked) throws SQLException {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, true, parts);
-        var media = RedactedMedia.ofDeletedItems(
-                connection, shard, parts.stream().map(Part::id).toList());
-        Map<UUID, Long> readings = remove(parts);
+        String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
+        Map<UUID, String> files = attachments.findOfEntries(ids);
+        Map<UUID, Long> readings = new TreeMap<>();
+        remove(parts.stream().filter(Part::isMessage).toList(), readings);
+        parts.removeIf(Part::isMessage);
         for (ItemId entry : entries.keySet()) {
             List<UUID> marked = conversations.listMarked(entry);
             for (UUID conversation : marked) {
                 statements.update("conversation_forget", shard, conversation);
             }
-            conversations.forEachPortion(
-                    marked, some -> remove(some).forEach((reading, lost) -> readings.merge(reading, lost, Long::sum)));
+            conversations.forEachPortion(marked, some -> remove(some, readings));
+            if (asked.attachments()) {
+                statements.update("mark_attachments", shard, entry.text());
+            }
         }
+        parts.forEach(part -> files.remove(part.id()));
+        List<Part> unused = attachments.findUnused(files.keySet());
+        Attachments counts = attachments.count(files.keySet(), unused, asked.attachments());
+        if (asked.attachments()) {
+            markFiles(unused, files);
+            parts.addAll(unused);
+        }
+        var media = RedactedMedia.ofDeletedItems(
+                connection, shard, parts.stream().map(Part::id).toList());
+        remove(parts, readings);
         new DeletedItems(connection, shard).note(readings);
-        String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
         Set<UUID> all = remember(ids, readings.keySet());
         change.builder().erase();
-        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(ids, all, media, originals));
+        return new Outcome(
+                removed, new AffectedFiles(connection, shard).ofItems(ids, all, media, asked.originals()), counts);
+    }
+
+    /** Marks attachments as deleted parts of the entries of their messages. */
+    private void markFiles(List<Part> files, Map<UUID, String> entries) throws SQLException {
+        for (Part file : files) {
+            mark(file, Objects.requireNonNull(entries.get(file.id())), true);
+        }
+        for (String entry : Set.copyOf(entries.values())) {
+            statements.update("mark_deleted", shard, entry);
+        }
+    }
+
+    /** See {@link RemovalApi#CHAT_FILES}. */
+    Attachments removeChatFiles(Optional<UUID> importId, boolean removes) throws SQLException {
+        List<UUID> files = statements.queryList("files_of_imports", UUID.class, shard, importId);
+        List<Part> unused = attachments.findUnused(files);
+        Attachments counts = attachments.count(files, unused, removes);
+        if (removes && !unused.isEmpty()) {
+            Map<UUID, Long> readings = new TreeMap<>();
+            remove(unused, readings);
+            statements.update(
+                    "files_removed", shard, importId, readings.keySet().toArray(UUID[]::new));
+            change.builder().erase();
+        }
+        return counts;
+    }
+
+    /** See {@link MarkApi#FINISH}. */
+    Done finishImport(UUID importId) throws SQLException {
+        boolean isUnwanted = statements.returnsRow("files_unwanted", shard, importId);
+        if (isUnwanted || statements.returnsRow("any_skipped", shard, importId)) {
+            new Statements(connection, Statements.class).returnsRow("chat_files_record", shard, importId);
+            Map<UUID, String> files = attachments.findOfSkipped(importId);
+            List<Part> unused = attachments.findUnused(files.keySet());
+            markFiles(unused, files);
+            Map<UUID, Long> readings = new TreeMap<>();
+            remove(unused, readings);
+            new DeletedItems(connection, shard).note(readings);
+            remember(Set.copyOf(files.values()).toArray(String[]::new), readings.keySet());
+        }
+        if (isUnwanted) {
+            removeChatFiles(Optional.of(importId), true);
+        }
+        return Done.DONE;
     }
 
     /** Returns these readings and those of earlier deletions of the entries, so that a repeat finds their uploads. */
@@ -134,7 +196,7 @@ final class ItemRemoval {
         if (restored.stream().anyMatch(Removed::deleted)) {
             new Statements(connection, Statements.class).update("deletion_taken_back", shard);
         }
-        return new Outcome(restored, List.of());
+        return new Outcome(restored, List.of(), Attachments.NONE);
     }
 
     /** See {@link ExportApi#IMPORT_MARKS}. */
@@ -189,8 +251,14 @@ final class ItemRemoval {
     }
 
     void withdraw(Stream stream, List<UUID> items) throws SQLException {
-        remove(Part.read(
-                statements, "source_parts", shard, stream.id(), connection.createArrayOf("uuid", items.toArray())));
+        remove(
+                Part.read(
+                        statements,
+                        "source_parts",
+                        shard,
+                        stream.id(),
+                        connection.createArrayOf("uuid", items.toArray())),
+                new TreeMap<>());
     }
 
     /** Records the entries as removed, and adds their stored items to {@code parts}. Repeating it has no effect. */
@@ -205,15 +273,7 @@ final class ItemRemoval {
                 found.addAll(Part.read(statements, "parts", shard, item.item(), time));
             }
             for (Part part : found) {
-                statements.update(
-                        "mark",
-                        part.id(),
-                        part.time(),
-                        id,
-                        deleted,
-                        findReadings(part),
-                        shard,
-                        part.stream().id());
+                mark(part, id, deleted);
             }
             Optional<Part> last = entry.getKey().hasTime()
                     ? Optional.empty()
@@ -228,6 +288,18 @@ final class ItemRemoval {
             parts.addAll(found);
         }
         return removed;
+    }
+
+    private void mark(Part part, String entry, boolean deleted) throws SQLException {
+        statements.update(
+                "mark",
+                part.id(),
+                part.time(),
+                entry,
+                deleted,
+                findReadings(part),
+                shard,
+                part.stream().id());
     }
 
     /** The readings whose options may have decided the ID or time of an item. Those of a file never do. */
@@ -251,9 +323,9 @@ final class ItemRemoval {
         return days;
     }
 
-    /** Removes items from their days, and returns how many each reading has lost. */
-    private Map<UUID, Long> remove(List<Part> parts) throws SQLException {
-        Map<UUID, Long> readings = new TreeMap<>();
+    /** Removes items from their days, and adds to the number that each reading has lost. */
+    private void remove(List<Part> parts, Map<UUID, Long> readings) throws SQLException {
+
         for (var changed : changedDays(parts).entrySet()) {
             Stream stream = changed.getKey();
             Set<ItemId> gone = parts.stream()
@@ -267,7 +339,6 @@ final class ItemRemoval {
                     .remove(remaining)
                     .forEach((reading, count) -> readings.merge(reading, count, Long::sum));
         }
-        return readings;
     }
 
     private static SupportBitmap staying(DaySlice<ItemTable> day, Set<ItemId> gone) {

@@ -36,6 +36,7 @@ record MarkCandidates(Connection connection, int shard) {
     MarkApi.Summary summarise() throws SQLException {
         return new MarkApi.Summary(
                 statements().returnsRow("any_removal", shard),
+                statements().returnsRow("any_attachments", shard),
                 Set.copyOf(statements().queryList("marked_documents", UUID.class, shard)));
     }
 

@@ -47,6 +47,10 @@ record Part(Stream stream, long time, UUID id, Span span) {
                 item.span());
     }
 
+    boolean isMessage() {
+        return stream.kind().isInConversation();
+    }
+
     int day() {
         return ItemDays.day(time);
     }

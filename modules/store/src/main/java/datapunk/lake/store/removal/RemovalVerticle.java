@@ -70,9 +70,7 @@ public final class RemovalVerticle extends VerticleBase {
                 RemovalApi.DELETE,
                 asked -> entries(asked.selection())
                         .compose(found -> write(
-                                asked.selection().owner(),
-                                asked.dryRun(),
-                                removal -> removal.delete(found, asked.originals()))));
+                                asked.selection().owner(), asked.dryRun(), removal -> removal.delete(found, asked))));
         bus.answer(RemovalApi.RESTORE, asked -> write(asked.owner(), false, removal -> removal.restore(asked.ids())));
         bus.answer(
                 RemovalApi.WITHDRAW,
@@ -84,6 +82,11 @@ public final class RemovalVerticle extends VerticleBase {
                 ExportApi.IMPORT_MARKS,
                 edits -> write(edits.owner(), false, removal -> removal.importMarks(edits.marks())));
         bus.answer(RemovalApi.LIST, asked -> writing.threads().read(() -> list(asked)));
+        bus.answer(
+                RemovalApi.CHAT_FILES,
+                asked -> write(
+                        asked.owner(), false, removal -> removal.removeChatFiles(asked.importId(), asked.removes())));
+        bus.answer(MarkApi.FINISH, asked -> write(asked.owner(), false, removal -> removal.finishImport(asked.id())));
         bus.answer(MarkApi.SUMMARY, asked -> read(asked.owner(), MarkCandidates::summarise));
         bus.answer(MarkApi.CANDIDATES, asked -> read(asked.owner(), marks -> marks.find(asked)));
         bus.answer(

@@ -151,6 +151,7 @@ final class ChunkCommit {
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
                 deletedItems.noteSkipped(part.reading(), append.observations());
+                deletedItems.noteAttachments(part.reading(), append.observations(), wanted);
             }
             Observations allowed = deletedTimes.without(wanted);
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));

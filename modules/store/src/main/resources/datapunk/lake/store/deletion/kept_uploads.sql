@@ -11,7 +11,7 @@ select i.id,
              from import_file f
              left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
              where f.shard_key = i.shard_key and f.import_id = i.id
-               and (f.deleted + f.left_out > 0 or r.deleted + r.left_out > 0 or r.deleted_periods <> '{}'
+               and (f.deleted + f.left_out > 0 or r.deleted + r.left_out > 0 or r.deleted_periods <> '{}' or r.lacks_attachments
                     or a.has_deleted and (f.format = 'lake-originals' or f.status = 'cancelled'))),
        a.has_deleted and i.status in ('queued', 'running', 'waiting', 'cancelled', 'failed')
 from account a

@@ -26,8 +26,12 @@ with asked as (
            or r.stream in (select stream from support, asked, earlier where shard_key = shard and reading_id = earlier.id))
     union
     select r.*, p.options, true
-    from asked a, marks r, lateral (values (a.options), (coalesce(nullif(r.options, ''), '{}'))) p(options)
-    where r.stream = any (a.chats) and not r.carried
+    from asked a, marks r, lateral (
+        values (a.options), (coalesce(nullif(r.options, ''), '{}'))
+        union
+        select mark_options(g.options) from reading g where r.options = '' and g.shard_key = a.shard and g.format = a.format
+    ) p(options)
+    where r.stream = any (a.chats) and not (r.carried and r.entry in (select entry from marks where context is not null))
 )
 select r.entry, r.id, mail_millis(r.t), r.conversation, r.pass,
        case when r.options <> r.pass then 3 + r.carried::int when r.carried then 2 when r.content = a.content then 0 else 1 end,

@@ -4,9 +4,11 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
+import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -61,15 +63,23 @@ public final class KindRoutes {
     private void remove(RoutingContext ctx, Optional<UUID> id) {
         Set<ObservationKind> kinds = parse(List.of(Params.path(ctx, "kind")));
         var owner = Caller.of(ctx).owner();
+        boolean attachments = new Params(ctx.queryParams()).flag("attachments", false);
+        boolean isChats = kinds.contains(ObservationKind.CHAT);
+        if (attachments && !isChats) {
+            throw Params.malformed("attachments", "applies only to chats.");
+        }
         bus.ask(IngestApi.REMOVE_KINDS, new RemoveKinds(owner, id, kinds))
-                .compose(done -> GenerationHeader.writeLatest(ctx, bus, owner).map(_ -> done))
-                .compose(done -> ctx.json(new JsonObject()
-                        .put("removed", done.removed())
-                        .put(
-                                "imports",
-                                new JsonArray(done.imports().stream()
-                                        .map(UUID::toString)
-                                        .toList()))))
+                .map(done -> JsonObject.of(
+                        "removed",
+                        done.removed(),
+                        "imports",
+                        new JsonArray(
+                                done.imports().stream().map(UUID::toString).toList())))
+                .compose(reply -> isChats
+                        ? bus.ask(RemovalApi.CHAT_FILES, new RemovalApi.ChatFiles(owner, id, attachments))
+                                .map(files -> reply.put("attachments", RemovalRoutes.json(files)))
+                        : Future.succeededFuture(reply))
+                .compose(reply -> GenerationHeader.writeLatest(ctx, bus, owner).compose(_ -> ctx.json(reply)))
                 .onFailure(ctx::fail);
     }
 

@@ -6,6 +6,7 @@ import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.bus.store.removal.RemovalApi.Selection;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 public record RemovalRoutes(Bus bus) {
     private static final int MAX_PAGE = 1000;
     private static final Set<String> FIELDS = Set.of("ids", "zone");
-    private static final Set<String> DELETE_FIELDS = Set.of("ids", "zone", "originals", "dryRun");
+    private static final Set<String> DELETE_FIELDS = Set.of("ids", "zone", "originals", "dryRun", "attachments");
 
     /** Adds the routes. */
     public void add(Router router) {
@@ -51,6 +52,9 @@ public record RemovalRoutes(Bus bus) {
         if (!(body.getValue("dryRun", false) instanceof Boolean dryRun)) {
             throw malformed("dryRun must be true or false.");
         }
+        if (!(body.getValue("attachments", false) instanceof Boolean attachments)) {
+            throw malformed("attachments must be true or false.");
+        }
         OriginalsPolicy originals = Stream.of(OriginalsPolicy.values())
                 .filter(policy -> policy.name().toLowerCase(Locale.ROOT).equals(body.getValue("originals", "auto")))
                 .findFirst()
@@ -58,7 +62,7 @@ public record RemovalRoutes(Bus bus) {
         var account = new MediaApi.Account(selection.owner());
         send(
                 ctx,
-                bus.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, originals, dryRun))
+                bus.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, originals, dryRun, attachments))
                         .compose(done -> dryRun
                                 ? Future.succeededFuture(done)
                                 : cleanUp(account).map(done)));
@@ -121,8 +125,25 @@ public record RemovalRoutes(Bus bus) {
         outcome.compose(done -> GenerationHeader.writeLatest(
                                 ctx, bus, Caller.of(ctx).owner())
                         .compose(_ -> ctx.json(JsonObject.of(
-                                "items", json(done.items()), "files", DeletionRoutes.json(done.files())))))
+                                "items",
+                                json(done.items()),
+                                "files",
+                                DeletionRoutes.json(done.files()),
+                                "attachments",
+                                json(done.attachments())))))
                 .onFailure(ctx::fail);
+    }
+
+    static JsonObject json(Attachments files) {
+        return JsonObject.of(
+                "deleted",
+                files.deleted(),
+                "kept",
+                files.kept(),
+                "shared",
+                files.shared(),
+                "keptIds",
+                new JsonArray(files.keptIds().stream().map(ItemId::text).toList()));
     }
 
     private static JsonArray json(List<Removed> items) {

@@ -4,6 +4,7 @@ import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
+import datapunk.lake.app.output.AttachmentsText;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.kind.KindGroup;
@@ -45,6 +46,9 @@ public final class RemoveCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "Remove without confirmation. Scripts are never prompted.")
     private boolean yes;
 
+    @Option(names = "--attachments", description = "With chats: also remove their pictures and files.")
+    private boolean attachments;
+
     @Override
     public Integer call() {
         Terminal out = options.terminal();
@@ -55,11 +59,13 @@ public final class RemoveCommand implements Callable<Integer> {
             if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data from " + from + "?")) {
                 throw new CommandException("Nothing was removed.");
             }
-            JsonObject done = lake.remove(kind, importId);
+            JsonObject done = lake.remove(kind, importId, attachments);
             if (options.json) {
                 System.out.println(done.encode());
             }
             out.say(TextFormat.number(done.getLong("removed"), "record") + " removed.");
+            AttachmentsText.describe(done, "Also removed", "To remove them, repeat the command with --attachments.")
+                    .forEach(out::say);
             for (Object one : done.getJsonArray("imports")) {
                 out.say("To restore the data of import " + ImportIds.abbreviated(one.toString()) + ": "
                         + CommandName.with("reread " + ImportIds.abbreviated(one.toString()) + " --with " + kind));

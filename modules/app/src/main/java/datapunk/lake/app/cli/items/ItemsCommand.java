@@ -74,10 +74,15 @@ public final class ItemsCommand implements Callable<Integer> {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids,
             @ArgGroup @Nullable Originals originals,
+            @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
+                    boolean attachments,
             @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes) {
         String policy = originals == null ? "auto" : originals.keep ? "keep" : originals.drop ? "drop" : "auto";
         if (!yes) {
-            run(options, client -> client.delete(ids, policy, true), preview -> ItemsText.deleted(preview, false));
+            run(
+                    options,
+                    client -> client.delete(ids, policy, attachments, true),
+                    preview -> ItemsText.deleted(preview, false));
             if (!options.canAsk()) {
                 throw new CommandException("Nothing was deleted. Add --yes to delete. This cannot be undone.");
             }
@@ -85,7 +90,10 @@ public final class ItemsCommand implements Callable<Integer> {
                 throw new CommandException("Nothing was deleted.");
             }
         }
-        return run(options, client -> client.delete(ids, policy, false), done -> ItemsText.deleted(done, true));
+        return run(
+                options,
+                client -> client.delete(ids, policy, attachments, false),
+                done -> ItemsText.deleted(done, true));
     }
 
     private int run(

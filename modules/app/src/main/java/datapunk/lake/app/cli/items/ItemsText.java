@@ -1,8 +1,10 @@
 package datapunk.lake.app.cli.items;
 
+import datapunk.lake.app.output.AttachmentsText;
 import datapunk.lake.app.output.DeletionText;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,20 @@ final class ItemsText {
                 objects(reply, "items").map(item -> (done ? "Deleted: " : "Will be deleted: ") + describe(item));
         Stream<String> files = objects(reply, "files")
                 .map(file -> TextFormat.printable(file.getString("name")) + ": " + action(file, done));
-        return Stream.concat(items, files).toList();
+        List<String> attachments = done
+                ? AttachmentsText.describe(reply, "Also deleted", adviseOnKept(reply))
+                : AttachmentsText.describe(reply, "Will also be deleted", "To delete them too, add --attachments.");
+        return Stream.concat(Stream.concat(items, attachments.stream()), files).toList();
+    }
+
+    /** A deleted message no longer names its files, but a conversation does. */
+    private static String adviseOnKept(JsonObject reply) {
+        JsonArray kept = reply.getJsonObject("attachments", JsonObject.of()).getJsonArray("keptIds", JsonArray.of());
+        return objects(reply, "items").allMatch(item -> item.getBoolean("conversation", false))
+                ? "To delete them, repeat the command with --attachments."
+                : "To delete them: "
+                        + CommandName.with("items delete -- "
+                                + kept.stream().map(String::valueOf).collect(Collectors.joining(" ")));
     }
 
     private static String action(JsonObject file, boolean done) {

@@ -30,13 +30,19 @@ public final class MarkApi {
     /** Gives marks the IDs and times that their items have now. Repeating it has no effect. */
     public static final Call<Transfer, Done> TRANSFER = new Call<>("store.marks.transfer", DEADLINE);
 
+    /** Removes the attachments of deleted messages and removed chats from an import that has stored all its files. */
+    public static final Call<ImportEnd, Done> FINISH = new Call<>("store.marks.finish", DEADLINE);
+
     private MarkApi() {}
+
+    /** Names an import. */
+    public record ImportEnd(Owner owner, UUID id) implements BusMessage {}
 
     /** Names an account. */
     public record Account(Owner owner) implements BusMessage {}
 
-    /** Whether there is any mark or deleted period, and the IDs of the hidden and deleted documents. */
-    public record Summary(boolean hasRemovals, Set<UUID> documents) implements BusMessage {}
+    /** Whether there is any mark or deleted period, whether any removal took attachments, and the removed documents. */
+    public record Summary(boolean hasRemovals, boolean tookAttachments, Set<UUID> documents) implements BusMessage {}
 
     /**
      * A content that is about to be read.

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -42,13 +43,17 @@ public final class RemovalApi {
     /** Removes all versions of items that their source has changed or deleted. Later imports can add them. */
     public static final Call<Withdraw, Done> WITHDRAW = new Call<>("store.items.withdraw", DEADLINE);
 
+    /** Removes the files of chats that were removed. A re-read with chats adds them again. */
+    public static final Call<ChatFiles, Attachments> CHAT_FILES = new Call<>("store.attachments.remove", DEADLINE);
+
     private RemovalApi() {}
 
     /** IDs of entries, photos, emails, contacts or search results, as they were listed for a viewer in this zone. */
     public record Selection(Owner owner, List<ItemId> ids, ZoneId zone) implements BusMessage {}
 
     /** Requests a deletion. A dry run has the same outcome, but changes nothing. */
-    public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun) implements BusMessage {}
+    public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun, boolean attachments)
+            implements BusMessage {}
 
     /** Requests a page of the list. */
     public record ListRemoved(Owner owner, int offset, int limit) implements BusMessage {}
@@ -60,7 +65,23 @@ public final class RemovalApi {
     public record Removed(ItemId id, String kind, String title, boolean deleted, Instant at, boolean isConversation) {}
 
     /** The entries that changed, and the imported files that contain the deleted ones. */
-    public record Outcome(List<Removed> items, List<AffectedFile> files) implements BusMessage {}
+    public record Outcome(List<Removed> items, List<AffectedFile> files, Attachments attachments)
+            implements BusMessage {}
+
+    /**
+     * What became of the attachments of deleted messages.
+     *
+     * @param kept how many stay because the request did not include attachments
+     * @param shared how many stay because another message uses them, or because they may come from elsewhere
+     * @param keptIds the first {@link #MAX_IDS} of the kept ones
+     */
+    public record Attachments(int deleted, int kept, int shared, List<ItemId> keptIds) implements BusMessage {
+        /** There were none. */
+        public static final Attachments NONE = new Attachments(0, 0, 0, List.of());
+    }
+
+    /** Names the files of the chats of one import, or of all. Unless it {@code removes} them, they are only counted. */
+    public record ChatFiles(Owner owner, Optional<UUID> importId, boolean removes) implements BusMessage {}
 
     /** A page of the list, and the length of the whole list. */
     public record RemovedPage(List<Removed> items, long total) implements BusMessage {}

@@ -1,0 +1,3 @@
+select from (values (?::int)) a(shard)
+where exists (select from removed_item where shard_key = shard and attachments)
+   or exists (select from import where shard_key = shard and without_attachments)
