@@ -9,6 +9,7 @@ export interface RemovedItem {
   title: string
   time: string | null
   deleted: boolean
+  conversation: boolean
   removed: string
 }
 
@@ -16,6 +17,8 @@ export interface Outcome {
   items: RemovedItem[]
   /** The imported files that contain the deleted items. */
   files: AffectedFile[]
+  /** The files of deleted chat messages. Shared ones stay in any case. */
+  attachments: { deleted: number; kept: number; shared: number }
 }
 
 export interface RemovedPage {
@@ -28,15 +31,17 @@ const PER_REQUEST = 100
 async function change(action: string, ids: string[], more = {}): Promise<Outcome> {
   const items: RemovedItem[] = []
   const files = new Map<string, AffectedFile>()
+  const attachments = { deleted: 0, kept: 0, shared: 0 }
   for (let from = 0; from < ids.length; from += PER_REQUEST) {
     const outcome = (await (await postJson(`/api/items/${action}`, { ids: ids.slice(from, from + PER_REQUEST), zone: viewerZone(), ...more })).json()) as Outcome
     items.push(...outcome.items)
+    for (const name of ['deleted', 'kept', 'shared'] as const) attachments[name] += outcome.attachments[name]
     for (const file of outcome.files) files.set(`${file.action} ${file.bytes} ${file.name}`, file)
   }
-  return { items, files: [...files.values()] }
+  return { items, files: [...files.values()], attachments }
 }
 
 export const hideItems = (ids: string[]): Promise<Outcome> => change('hide', ids)
 export const restoreItems = (ids: string[]): Promise<Outcome> => change('restore', ids)
-export const deleteItems = (ids: string[], originals: OriginalsPolicy, dryRun: boolean): Promise<Outcome> => change('delete', ids, { originals, dryRun })
+export const deleteItems = (ids: string[], originals: OriginalsPolicy, attachments: boolean, dryRun: boolean): Promise<Outcome> => change('delete', ids, { originals, attachments, dryRun })
 export const removedItems = (offset: number, limit: number, signal?: AbortSignal): Promise<RemovedPage> => getJson(`/api/items/removed?offset=${offset}&limit=${limit}`, signal)

@@ -124,8 +124,8 @@ export const leaveFolder = async (path: string): Promise<WatchedFolder[]> =>
   ((await (await send(`/api/folders${query({ path })}`, { method: 'DELETE' })).json()) as { folders: WatchedFolder[] }).folders
 
 /** Removes a kind of data from one import, or from all. `imports`: those that had it. */
-export const removeKind = async (name: string, id?: ImportId): Promise<{ removed: number; imports: ImportId[] }> =>
-  (await (await send(id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`, { method: 'DELETE' })).json()) as { removed: number; imports: ImportId[] }
+export const removeKind = async (name: string, id?: ImportId, attachments = false): Promise<{ removed: number; imports: ImportId[] }> =>
+  (await (await send((id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`) + (attachments ? '?attachments=true' : ''), { method: 'DELETE' })).json()) as { removed: number; imports: ImportId[] }
 /** Lets an import rest, also after a restart of the lake. */
 export const pauseImport = (id: ImportId) => postJson(`/api/imports/${id}/pause`, {})
 export const resumeImport = (id: ImportId) => postJson(`/api/imports/${id}/resume`, {})

@@ -6,6 +6,7 @@
   import { conversationName, countsText, messageDay } from '../logic/chats'
   import { isoOf } from '../logic/format'
   import { sourceName } from '../logic/sources'
+  import ItemActions from '../parts/ItemActions.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
 
@@ -50,6 +51,7 @@
       />
       <button class="button plain icon tool" aria-label={w.chats.toFirst} title={w.chats.toFirst} onclick={() => onjump({ around: first.id })}><ArrowUpToLine size={20} strokeWidth={1.75} aria-hidden="true" /></button>
       <button class="button plain icon tool" aria-label={w.chats.toLast} title={w.chats.toLast} onclick={() => onjump({})}><ArrowDownToLine size={20} strokeWidth={1.75} aria-hidden="true" /></button>
+      <ItemActions ids={[conversation.id]} title={name} iconsOnly isConversation ondone={() => location.replace(back)} />
     </div>
   {:else}
     <h1 class="visually-hidden">{w.pages.chats}</h1>
@@ -91,5 +93,6 @@
   input {
     flex: 1;
     width: auto;
+    min-width: 0;
   }
 </style>

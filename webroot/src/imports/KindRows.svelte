@@ -18,10 +18,12 @@
   /** The kind about which the dialog asks, or asked last. */
   let asked = $state('')
   let confirming = $state(false)
+  let attachments = $state(true)
   let busy = $state('')
 
   function ask(name: string) {
     asked = name
+    attachments = true
     confirming = true
   }
 
@@ -47,12 +49,20 @@
 </ul>
 
 {#if asked}
-  <ConfirmDialog bind:open={confirming} title={w.add.removeKindTitle(w.add.kinds[asked]?.within ?? asked)} confirm={w.add.removeKind} onconfirm={() => run(asked, kinds.remove(asked, id))}>
+  <ConfirmDialog bind:open={confirming} title={w.add.removeKindTitle(w.add.kinds[asked]?.within ?? asked)} confirm={w.add.removeKind} onconfirm={() => run(asked, kinds.remove(asked, id, asked === 'chats' && attachments))}>
     {id === undefined ? w.add.removeKindText : w.add.removeKindOfText}
+    {#if asked === 'chats'}<label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.chatFiles}</label>{/if}
   </ConfirmDialog>
 {/if}
 
 <style>
+  label {
+    display: flex;
+    gap: var(--s8);
+    align-items: baseline;
+    margin-top: var(--s12);
+  }
+
   li {
     display: flex;
     align-items: center;

@@ -13,26 +13,30 @@
     ondone?: (() => void) | undefined
     onclose: () => void
     isSelection?: boolean
+    isConversation?: boolean
   }
   /** Shows which files contain an item, and deletes it after confirmation. */
-  let { ids, title, ondone, onclose, isSelection = false }: Props = $props()
+  let { ids, title, ondone, onclose, isSelection = false, isConversation = false }: Props = $props()
 
   const titleId = $props.id()
   let dialog: HTMLDialogElement
   let drops = $state(false)
-  let preview = $state.raw<{ drops: boolean; outcome: Outcome } | undefined>()
+  let attachments = $state(true)
+  let preview = $state.raw<{ choice: string; outcome: Outcome } | undefined>()
   let error = $state('')
   let busy = $state(false)
 
   const isSeveral = $derived(isSelection && ids.length > 1)
   const texts = $derived(isSeveral ? w.items.several : w.items)
   const files = $derived(preview?.outcome.files ?? [])
-  const request = (dryRun: boolean) => deleteItems(ids, drops ? 'drop' : 'auto', dryRun)
+  const attached = $derived(preview?.outcome.attachments ?? { deleted: 0, kept: 0, shared: 0 })
+  const choice = $derived([drops, attachments].join())
+  const request = (dryRun: boolean) => deleteItems(ids, drops ? 'drop' : 'auto', attachments, dryRun)
 
   $effect(() => dialog.showModal())
   $effect(() => {
-    const asked = drops
-    request(true).then((outcome) => asked === drops && (preview = { drops, outcome }), (e: unknown) => (error = errorText(e)))
+    const asked = choice
+    request(true).then((outcome) => asked === choice && (preview = { choice, outcome }), (e: unknown) => (error = errorText(e)))
   })
 
   async function confirm() {
@@ -48,9 +52,13 @@
 </script>
 
 <dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="delete-item">
-  <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : w.items.question(title)}</h2>
+  <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : (isConversation ? w.items.conversation : w.items).question(title)}</h2>
   <div class="body">
-    <p>{texts.effect}</p>
+    <p>{isConversation ? w.items.conversation.effect : texts.effect}</p>
+    {#if attached.deleted + attached.kept}
+      <label><input type="checkbox" bind:checked={attachments} disabled={busy} data-testid="with-attachments" />{w.items.attachments(attached.deleted + attached.kept)}</label>
+    {/if}
+    {#if attached.shared}<p class="dim">{w.items.sharedAttachments(attached.shared)}</p>{/if}
     <div aria-live="polite">
       {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{texts.checking}</p>{/if}
       {#each files as file, i (i)}
@@ -63,7 +71,7 @@
   </div>
   <div class="actions">
     <button class="button" onclick={() => dialog.close()}>{w.cancel}</button>
-    <button class="button danger" disabled={busy || preview?.drops !== drops} onclick={confirm} data-testid="confirm">{w.items.confirm}</button>
+    <button class="button danger" disabled={busy || preview?.choice !== choice} onclick={confirm} data-testid="confirm">{w.items.confirm}</button>
   </div>
 </dialog>
 

@@ -13,13 +13,17 @@
     iconsOnly?: boolean
     /** Whether the IDs are separate items that the user has selected. */
     isSelection?: boolean
+    isConversation?: boolean
   }
   /** The buttons that hide or delete an item. */
-  let { ids, title, ondone, iconsOnly = false, isSelection = false }: Props = $props()
+  let { ids, title, ondone, iconsOnly = false, isSelection = false, isConversation = false }: Props = $props()
 
   /** The item that the dialog is open for, even if the page moves on to another. */
   let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
   let busy = $state(false)
+
+  const names = $derived(isConversation ? w.items.conversation : w.items)
+  const subject = $derived(isConversation ? 'conversation' : 'item')
 
   async function onhide() {
     busy = true
@@ -28,10 +32,10 @@
   }
 </script>
 
-<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={w.items.hide} title={w.items.hideHint} onclick={onhide} data-testid="hide-item">
+<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={names.hide} title={names.hideHint} onclick={onhide} data-testid="hide-{subject}">
   <EyeOff size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.hide}{/if}
 </button>
-<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={w.items.delete} title={w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-item">
+<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={names.delete} title={isConversation ? names.delete : w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-{subject}">
   <Trash size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.delete}{/if}
 </button>
-{#if deleting}<DeleteItemDialog {...deleting} {isSelection} {ondone} onclose={() => (deleting = undefined)} />{/if}
+{#if deleting}<DeleteItemDialog {...deleting} {isSelection} {isConversation} {ondone} onclose={() => (deleting = undefined)} />{/if}

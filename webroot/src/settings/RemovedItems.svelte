@@ -13,7 +13,7 @@
   let pages = $state(1)
   let items = $state.raw<RemovedItem[] | undefined>()
   let total = $state(0)
-  let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
+  let deleting = $state.raw<{ ids: string[]; title: string; isConversation: boolean } | undefined>()
 
   $effect(() => {
     void lake.dataVersion
@@ -28,12 +28,13 @@
 
 <Section title={w.items.title} {items} few={Infinity} none={w.items.none}>
   {#snippet row(item)}
-    {@const name = item.title || kindLabel(item.kind)}
+    {@const kind = item.conversation ? w.items.conversation.kind : kindLabel(item.kind)}
+    {@const name = item.title || kind}
     {@const action = item.deleted ? w.items.allow : w.items.restore}
-    <span class="name" data-testid="removed-item"><bdi>{name}</bdi> <span class="dim">{[item.title && kindLabel(item.kind), item.time && dateTime(item.time), item.deleted && w.items.isDeleted].filter(Boolean).join(' · ')}</span></span>
+    <span class="name" data-testid="removed-item"><bdi>{name}</bdi> <span class="dim">{[item.title && kind, item.time && dateTime(item.time), item.deleted && w.items.isDeleted, item.deleted && item.conversation && dateTime(item.removed)].filter(Boolean).join(' · ')}</span></span>
     <span class="links">
       <button class="link" aria-label="{action}: {name}" onclick={() => restore([item.id], item.deleted ? w.items.allowed : w.items.restored)} data-testid="restore-item">{action}</button>
-      {#if !item.deleted}<button class="link" aria-label="{w.items.delete} {name}" onclick={() => (deleting = { ids: [item.id], title: item.title })}>{w.items.delete}</button>{/if}
+      {#if !item.deleted}<button class="link" aria-label="{w.items.delete} {name}" onclick={() => (deleting = { ids: [item.id], title: item.title, isConversation: item.conversation })}>{w.items.delete}</button>{/if}
     </span>
   {/snippet}
   {#if items && items.length < total}<p class="line"><button class="link" onclick={() => pages++}>{w.items.more(total - items.length)}</button></p>{/if}

@@ -35,9 +35,9 @@ class Kinds {
   }
 
   /** Removes what one import says of a kind, or all of them, and offers to read it again. */
-  async remove(name: string, id?: ImportId): Promise<void> {
+  async remove(name: string, id?: ImportId, attachments = false): Promise<void> {
     try {
-      const { removed, imports: had } = await api.removeKind(name, id)
+      const { removed, imports: had } = await api.removeKind(name, id, attachments)
       await lake.refresh()
       toasts.info(w.add.removedKind(kindName(name), removed), had.length ? { label: w.undo, run: () => void this.readAgain(name, had) } : undefined)
     } catch (e) {

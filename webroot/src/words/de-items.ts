@@ -27,6 +27,18 @@ export const items: typeof en = {
       external: 'Deine eigene Datei enthält einige davon weiterhin. Sie wird nie verändert.',
     },
   },
+  conversation: {
+    kind: 'Unterhaltung',
+    hide: 'Unterhaltung ausblenden',
+    hideHint: 'Alle Nachrichten und Anrufe dieser Unterhaltung ausblenden. Ihre Bilder bleiben unter Fotos.',
+    delete: 'Unterhaltung löschen…',
+    question: (title) => (title ? `Die Unterhaltung „${title}“ endgültig löschen?` : 'Diese Unterhaltung endgültig löschen?'),
+    effect: 'Alle ihre Nachrichten und Anrufe werden gelöscht. Spätere Importe überspringen sie, auch neuere Nachrichten. Bestehende Sicherungen enthalten sie weiterhin.',
+  },
+  attachments: (n) => (n === 1 ? 'Auch den Anhang löschen' : `Auch die ${count(n)} Anhänge löschen`),
+  sharedAttachments: (n) =>
+    n === 1 ? 'Ein Anhang bleibt, weil eine andere Nachricht ihn verwendet oder er aus einer anderen Quelle stammen kann.' : `${count(n)} Anhänge bleiben, weil andere Nachrichten sie verwenden oder sie aus anderen Quellen stammen können.`,
+  chatFiles: 'Auch ihre Bilder und Dateien entfernen, sofern sie nicht zusätzlich aus einer anderen Quelle importiert wurden',
   drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
   confirm: 'Endgültig löschen',
   deleted: 'Endgültig gelöscht.',

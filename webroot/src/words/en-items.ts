@@ -27,6 +27,18 @@ export const items = {
       external: 'Your own file still contains some of them. The lake never modifies it.',
     },
   },
+  conversation: {
+    kind: 'Conversation',
+    hide: 'Hide conversation',
+    hideHint: 'Hide all messages and calls of this conversation. Its pictures stay in Photos.',
+    delete: 'Delete conversation…',
+    question: (title: string) => (title ? `Delete the conversation “${title}” permanently?` : 'Delete this conversation permanently?'),
+    effect: 'All its messages and calls are deleted. Later imports skip it, including newer messages. Existing backups still contain it.',
+  },
+  attachments: (n: number) => (n === 1 ? 'Also delete the attachment' : `Also delete the ${count(n)} attachments`),
+  sharedAttachments: (n: number) =>
+    n === 1 ? 'One attachment stays, because another message uses it or it may come from elsewhere.' : `${count(n)} attachments stay, because other messages use them or they may come from elsewhere.`,
+  chatFiles: 'Also remove their pictures and files, unless they were imported from elsewhere too',
   drop: 'Also remove the uploads. Their other records, photos and emails stay, but they can no longer be re-read.',
   confirm: 'Delete permanently',
   deleted: 'Deleted permanently.',

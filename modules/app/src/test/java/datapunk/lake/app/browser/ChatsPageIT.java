@@ -187,6 +187,30 @@ class ChatsPageIT extends BrowserTestCase {
     }
 
     @Test
+    void wholeConversationsAreHiddenOrDeletedWithTheirPictures() {
+        try (BrowserSession session = open(Screen.PHONE, "#/chats")) {
+            session.awaitText("Hikers").click();
+            session.byTestId("hide-conversation").click();
+            session.awaitText("Maren Holm");
+            assertThat(session.page.getByText("Hikers")).hasCount(0);
+            session.button("Undo").click();
+            session.awaitText("Hikers").click();
+            session.byTestId("open-delete-conversation").click();
+            assertThat(session.byTestId("with-attachments")).isChecked();
+            session.checkPage("delete-conversation");
+            session.byTestId("confirm").click();
+            session.awaitText("Deleted permanently.");
+            assertEquals(
+                    "0",
+                    lake.database()
+                            .queryText(
+                                    "select count(*) from stored_item where title = 'Hikers' or attributes ->> 'fileName' like 'IMG-%'"));
+            session.go("#/settings");
+            assertThat(session.byTestId("removed-item")).containsText("Conversation");
+        }
+    }
+
+    @Test
     void searchAndPeopleLeadToAConversation() {
         try (BrowserSession session = open(Screen.DESKTOP, "#/chats?service=sms")) {
             assertThat(session.page.getByTestId("conversation-row")).containsText(new String[] {"Maren Holm"});
