@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 
 /** The folder that {@code tools/release/record.sh} has written, and checks of a lake that has its data. */
 record RecordedRelease(Path folder) {
@@ -46,17 +47,30 @@ record RecordedRelease(Path folder) {
         return send(HttpRequest.newBuilder(lake.resolve("/api/shared")), readCredential("share"));
     }
 
-    /** The hidden and the deleted message stay away when their file is imported again. The hidden one can return. */
+    /** The hidden and the deleted message stay away when their file is imported again, also with another zone or name.
+     * The hidden one can return. */
     static void checkRemovedMessages(URI lake, String key, Path scratch) throws IOException, InterruptedException {
         assertEquals(List.of(FIRST, LAST), readChat(lake, key));
         Path longer = Files.writeString(
                 scratch.resolve(CHAT.getFileName()), Files.readString(CHAT) + "13/10/2019, 09:04 - Mira: Yes.\n");
         try (var client = new LakeClient(lake, key)) {
+            for (String zone : List.of("Asia/Tokyo", "Europe/Berlin", "auto")) {
+                LakeUnderTest.awaitEnd(
+                        client, client.startImport(List.of(CHAT.toRealPath()), List.of(), Map.of("zone", zone)));
+                assertEquals(Set.of(FIRST, LAST), Set.copyOf(readChat(lake, key)), zone);
+            }
             for (Path file : List.of(CHAT.toRealPath(), longer)) {
                 JsonObject report = LakeUnderTest.awaitEnd(
                         client, client.startImport(List.of(file), List.of(), Map.of("zone", "Asia/Tokyo")));
                 assertEquals("done", report.getString("status"), report::encodePrettily);
             }
+            Path renamed = Files.writeString(
+                    scratch.resolve("WhatsApp Chat with Mia.txt"),
+                    Files.readString(CHAT).replace("Mira", "Mia"));
+            JsonObject report =
+                    LakeUnderTest.awaitEnd(client, client.startImport(List.of(renamed), List.of(), Map.of()));
+            assertEquals(List.of(FIRST, LAST), readChat(lake, key, "Mia"));
+            client.undo(report.getString("id"));
         }
         assertEquals(List.of(FIRST, LAST, "Yes."), readChat(lake, key));
 
@@ -77,7 +91,11 @@ record RecordedRelease(Path folder) {
     }
 
     private static List<String> readChat(URI lake, String key) throws IOException, InterruptedException {
-        List<JsonObject> chats = readList(lake.resolve("/api/chats"), key, "conversations");
+        return readChat(lake, key, "");
+    }
+
+    private static List<String> readChat(URI lake, String key, String name) throws IOException, InterruptedException {
+        List<JsonObject> chats = readList(lake.resolve("/api/chats?q=" + name), key, "conversations");
         assertEquals(1, chats.size());
         return readList(lake.resolve("/api/chats/" + chats.getFirst().getString("id") + "/messages"), key, "messages")
                 .stream()
