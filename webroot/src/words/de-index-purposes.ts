@@ -1,6 +1,7 @@
 /** The purposes of the indexes, by name. The English ones come from the server. */
 export const purposes = {
   hidden_item_id: 'Findet ein ausgeblendetes Foto, dessen Zeit korrigiert wurde.',
+  hidden_item_parent: 'Findet die Nachrichten einer ausgeblendeten Unterhaltung.',
   hidden_item_time: 'Findet die ausgeblendeten Datensätze eines Tages.',
   immich_server_pkey: 'Findet den Immich-Server eines Kontos.',
   map: 'Zählt die Punkte je Kartenzelle, für Kacheln und Abfragen nach Gebiet.',

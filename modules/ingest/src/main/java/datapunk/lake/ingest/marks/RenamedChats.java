@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -23,9 +24,6 @@ import java.util.function.BiConsumer;
 final class RenamedChats {
     private static final int MIN_SHARED_MESSAGES = 3;
     private static final int SHARED_PER_MISSING = 9;
-
-    /** A mark in one conversation to which it may belong, with the key that this had. */
-    private record Former(Candidate mark, UUID parent, String key) {}
 
     private record Sample(UUID parent, String checksum) {}
 
@@ -52,26 +50,32 @@ final class RenamedChats {
     }
 
     private final TreeMap<Long, Set<Sample>> samples = new TreeMap<>();
-    private final Map<Long, List<Former>> messages = new HashMap<>();
+    private final Map<Long, List<Candidate>> messages = new HashMap<>();
+    private final IdentityHashMap<ChatContext, Optional<String>> keys = new IdentityHashMap<>();
     private final List<Candidate> conversations = new ArrayList<>();
     private final Map<String, Chat> chats = new HashMap<>();
 
     /** Looks for a mark that has contexts. */
     void seek(Candidate mark, Feed feed) {
+        boolean hasKey = false;
         for (ChatContext context : mark.contexts()) {
-            for (ChatContext.Sample sample : context.samples()) {
-                samples.computeIfAbsent(sample.time(), _ -> new HashSet<>())
-                        .add(new Sample(context.parent(), sample.checksum()));
-            }
-            if (mark.isConversation()) {
-                conversations.add(mark);
-            } else {
-                ConversationNames.findKey(feed, context.parent(), context.title())
-                        .ifPresent(
-                                key -> messages.computeIfAbsent(mark.identity().time(), _ -> new ArrayList<>())
-                                        .add(new Former(mark, context.parent(), key)));
-            }
+            hasKey |= keys.computeIfAbsent(context, _ -> learn(context, feed)).isPresent();
         }
+        if (mark.isConversation()) {
+            conversations.add(mark);
+        } else if (hasKey) {
+            messages.computeIfAbsent(mark.identity().time(), _ -> new ArrayList<>())
+                    .add(mark);
+        }
+    }
+
+    /** Adds the samples of a context, and returns the key that its conversation had. */
+    private Optional<String> learn(ChatContext context, Feed feed) {
+        for (ChatContext.Sample sample : context.samples()) {
+            samples.computeIfAbsent(sample.time(), _ -> new HashSet<>())
+                    .add(new Sample(context.parent(), sample.checksum()));
+        }
+        return ConversationNames.findKey(feed, context.parent(), context.title());
     }
 
     boolean isSeeking() {
@@ -98,11 +102,14 @@ final class RenamedChats {
                 chat.findOverlap(sample.parent()).checksums.add(sample.checksum());
             }
         }
-        for (Former former : messages.getOrDefault(time, List.of())) {
-            if (ConversationNames.computeId(message, former.key())
-                    .equals(former.mark().identity().id())) {
-                chat.findOverlap(former.parent()).add(anchor, message);
-                chat.findOverlap(former.parent()).marked.put(former.mark(), anchor);
+        for (Candidate mark : messages.getOrDefault(time, List.of())) {
+            for (ChatContext former : mark.contexts()) {
+                Optional<UUID> id = keys.getOrDefault(former, Optional.empty())
+                        .map(key -> ConversationNames.computeId(message, key));
+                if (id.equals(Optional.of(mark.identity().id()))) {
+                    chat.findOverlap(former.parent()).add(anchor, message);
+                    chat.findOverlap(former.parent()).marked.put(mark, anchor);
+                }
             }
         }
     }

@@ -28,8 +28,8 @@ public record DeletedItems(Connection connection, int shard) {
     private record Deleted(int stream, Optional<Long> time, List<UUID> spared) {
         boolean matches(Item item) {
             long stored = storedTime(item, item.span().start());
-            return stream == Stream.of(item.feed(), item.kind()).id()
-                    && time.orElse(stored) == stored
+            return time.orElse(stored) == stored
+                    && stream == Stream.of(item.feed(), item.kind()).id()
                     && !spared.contains(item.payload());
         }
     }

@@ -13,7 +13,6 @@ import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.Statements;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -46,28 +45,40 @@ record MarkCandidates(Connection connection, int shard) {
                 .mapToInt(stream -> (int) stream.id())
                 .toArray();
         List<Candidate> marks = new ArrayList<>();
+        List<ChatContext> all = null;
         try (var statement = statements()
                         .prepare("candidates", shard, read.content(), read.format(), encodeOptions(read), chats);
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
-                String contexts = rows.getString(7);
-                if (!"[]".equals(contexts)) {
+                String context = rows.getString(8);
+                List<ChatContext> contexts = context == null ? List.of() : List.of(parseContext(context));
+                if (rows.getBoolean(7) && context == null) {
+                    // Up to schema 57, a mark did not name its conversation. The ID of its item will tell which it was.
+                    all = all == null ? listContexts(chats[0]) : all;
+                    contexts = all;
+                }
+                if (!rows.getBoolean(7) || !contexts.isEmpty()) {
                     marks.add(new Candidate(
                             readEntry(rows),
                             readIdentity(rows),
                             rows.getBoolean(4),
                             parseOptions(rows.getString(5)),
                             rows.getInt(6),
-                            contexts == null
-                                    ? List.of()
-                                    : new JsonArray(contexts)
-                                            .stream()
-                                                    .map(one -> ChatContext.parse((JsonObject) one))
-                                                    .toList()));
+                            contexts));
                 }
             }
         }
         return new Candidates(marks, marks.isEmpty() ? Map.of() : findEntries(marks), findPeriods(read));
+    }
+
+    private List<ChatContext> listContexts(int stream) throws SQLException {
+        return statements().queryList("all_contexts", String.class, shard, stream).stream()
+                .map(MarkCandidates::parseContext)
+                .toList();
+    }
+
+    private static ChatContext parseContext(String json) {
+        return ChatContext.parse(new JsonObject(json));
     }
 
     private Map<Identity, Set<ItemId>> findEntries(List<Candidate> marks) throws SQLException {

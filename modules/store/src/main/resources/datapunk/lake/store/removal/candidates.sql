@@ -9,8 +9,6 @@ with asked as (
 ), marks as (
     select r.*, nullif(r.options, '')::jsonb as chosen
     from asked a join removed_item r on r.shard_key = a.shard and (r.conversation or not r.any_time)
-), conversations as materialized (
-    select distinct i.parent from asked a join stored_item i on i.shard_key = a.shard and i.stream = any (a.chats)
 ), found as (
     -- If the user chose different values for two files, their times are taken as right.
     select r.*, r.options as pass, false as renamed
@@ -35,11 +33,6 @@ with asked as (
 )
 select r.entry, r.id, mail_millis(r.t), r.conversation, r.pass,
        case when r.options <> r.pass then 3 + r.carried::int when r.carried then 2 when r.content = a.content then 0 else 1 end,
-       case when r.renamed and r.context is not null then jsonb_build_array(r.context)
-            when r.renamed and (r.conversation or a.format <> 'whatsapp') then '[]'
-            -- Up to schema 57, a mark did not name its conversation. The ID of its item will tell which it was.
-            when r.renamed then (
-                select coalesce(jsonb_agg(c) filter (where c is not null), '[]')
-                from conversations p, chat_context(a.shard, p.parent, r.t) c)
-       end
+       r.renamed, case when r.renamed then r.context end
 from asked a, found r
+where not r.renamed or r.context is not null or not r.conversation and a.format = 'whatsapp'

@@ -16,6 +16,8 @@ alter table removed_item
     drop constraint removed_item_pkey,
     add primary key (shard_key, id, stream, t, options);
 
+create index hidden_item_parent on hidden_item ((shard_key::bigint), stream, parent, t) where parent is not null;
+
 -- Of a deleted period: the format and read options of each content that lost locations, by the content's ID.
 alter table correction add column contents jsonb not null default '{}';
 
@@ -35,18 +37,22 @@ $$;
 
 -- What identifies a conversation under another name: the time and a 16-bit checksum of the plain text messages around
 -- a time. The title is needed to compute the IDs that its messages had.
-create function chat_context(shard int, parent uuid, t timestamptz) returns jsonb language sql stable as $$
-    with plain as not materialized (
-        select i.t, i.title, i.body
-        from stored_item i
-        where i.shard_key::bigint = $1 and i.parent = $2
-          and i.stream = any (array(select id::int from stream where shard_key = $1 and kind = 'chat'))
-          and i.body <> '' and strpos(i.body, chr(8296)) = 0 and i.geom is null
-          and not i.attributes ?| array['system', 'attachments', 'positionDeleted']
-    ), near as (
-        (select * from plain where t <= $3 order by t desc limit 16)
-        union all
-        (select * from plain where t > $3 order by t limit 16)
+create function chat_context(shard int, parent uuid, t timestamptz) returns jsonb
+language sql stable set enable_bitmapscan = off set jit = off as $$
+    with near as (
+        select n.*
+        from stream s
+        cross join lateral (
+            with plain as not materialized (
+                select i.t, i.title, i.body
+                from stored_item i
+                where i.shard_key::bigint = $1 and i.stream = s.id::int and i.parent = $2
+                  and case when i.body <> '' and i.geom is null and strpos(i.body, chr(8296)) = 0
+                           then not i.attributes ?| array['system', 'attachments', 'positionDeleted'] end)
+            (select * from plain where t <= $3 order by t desc limit 16)
+            union all
+            (select * from plain where t > $3 order by t limit 16)) n
+        where s.shard_key = $1 and s.kind = 'chat'
     )
     select jsonb_build_object('parent', $2, 'title', coalesce(max(title), ''), 'samples', jsonb_agg(jsonb_build_array(
                mail_millis(t), left(encode(sha256(convert_to(body, 'UTF8')), 'hex'), 4)) order by t))
