@@ -286,6 +286,29 @@ class ChatRemovalIT {
     }
 
     @Test
+    void noCopyOfADeletedPictureIsSavedFromADroppedUpload() throws IOException {
+        Path zip = writeExport("Pia", "0901.jpg", "0902.jpg");
+        http.upload(new LakeHttp.Upload(zip.getFileName().toString(), zip));
+        lake.settle();
+        JsonObject reply = post(
+                "/api/items/delete",
+                JsonObject.of(
+                        "ids", readMessages("Pia", "id").subList(0, 1), "attachments", true, "originals", "drop"));
+        assertEquals(List.of("remove"), column(reply, "files", "action"));
+        Await.until(
+                "the upload is gone",
+                () -> lake.database()
+                        .queryText("select count(*) from media_source where origin = 'upload'")
+                        .equals("0"));
+        assertFiles("09", "0902.jpg");
+        assertEquals(
+                "1",
+                lake.database()
+                        .queryText(
+                                "select count(*) from media_file f join media_source s on s.id = f.source where s.origin = 'copy'"));
+    }
+
+    @Test
     void laterAttachmentsOfADeletedConversationStayAway() throws IOException {
         lake.load(writeExport("Lea", "0701.jpg", "0702.txt"), writeExport("Max", "0702.txt"));
         String id = findChats("Lea").getFirst();
