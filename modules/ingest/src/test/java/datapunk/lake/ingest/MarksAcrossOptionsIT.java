@@ -68,12 +68,16 @@ class MarksAcrossOptionsIT {
             "video",
             "xlsx");
 
-    private record Sample(String name, FormatReader reader, byte[] bytes) {
+    private record Sample(String name, FormatReader reader, String latin1) {
+        byte[] bytes() {
+            return latin1.getBytes(StandardCharsets.ISO_8859_1);
+        }
+
         List<ItemId> read(Map<String, String> options) {
             List<ItemId> ids = new ArrayList<>();
             try {
                 reader.read(
-                        new Content(new ByteArrayInputStream(bytes), "files/" + name, _ -> false)
+                        new Content(new ByteArrayInputStream(bytes()), "files/" + name, _ -> false)
                                 .with(ReadOptions.parse(supported(options))),
                         new IdSink(ids));
             } catch (IOException e) {
@@ -138,7 +142,7 @@ class MarksAcrossOptionsIT {
                     String accented = text.substring(0, body)
                             + text.substring(body).replaceAll("(?<=[ ,:;\"][A-Z][a-z]{2,9})\\b(?![-:=]| \\d)", "é");
                     Stream.of(zoneless, accented, text)
-                            .map(one -> new Sample(name, reader, one.getBytes(StandardCharsets.ISO_8859_1)))
+                            .map(one -> new Sample(name, reader, one))
                             .filter(one -> reader.certainty(new ContentHead(one.bytes()).named(name)) > 0
                                     && one.dependsOnOptions())
                             .findFirst()
@@ -161,13 +165,11 @@ class MarksAcrossOptionsIT {
         }
         return List.of(
                 new Sample(
-                        "WhatsApp Chat with Ada.txt",
-                        READERS.named("whatsapp").orElseThrow(),
-                        chat.toString().getBytes(StandardCharsets.UTF_8)),
+                        "WhatsApp Chat with Ada.txt", READERS.named("whatsapp").orElseThrow(), chat.toString()),
                 new Sample(
                         "NetflixViewingHistory.csv",
                         READERS.named("netflix-history").orElseThrow(),
-                        plays.toString().getBytes(StandardCharsets.UTF_8)));
+                        plays.toString()));
     }
 
     private static List<ItemId> read(List<Sample> samples, Map<String, String> options) {

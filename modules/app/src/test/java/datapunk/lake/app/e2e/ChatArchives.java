@@ -36,8 +36,15 @@ record ChatArchives(Path folder) {
         String chat = Stream.of(PICTURE, "00000003-letter.txt", "00000004-Cleo.vcf", "00000005-party.ics")
                 .map(name -> "[23/05/2021, 11:10:00] Ada: \u200e<attached: " + name + ">\n")
                 .collect(Collectors.joining());
-        String event = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nDTSTART:20210503T120000Z\nSUMMARY:Quince party\n"
-                + "END:VEVENT\nEND:VCALENDAR\n";
+        String event = """
+                BEGIN:VCALENDAR
+                BEGIN:VEVENT
+                UID:1
+                DTSTART:20210503T120000Z
+                SUMMARY:Quince party
+                END:VEVENT
+                END:VCALENDAR
+                """;
         return zip(
                 "WhatsApp Chat - Ada.zip",
                 PICTURE,

@@ -9,24 +9,21 @@ import java.util.List;
 
 /** Marks the texts in all tables that no key may read, and looks for the marks with a key for every kind of data. */
 record KeyReachCheck(Household household, Account member) {
-    private static final String UPDATES = """
-            select string_agg(format('update %%1$I set %%2$I = %%2$I || ''-unreadable-%%1$s'' where shard_key = %d',
-                                     table_name, column_name), ';')
-            from information_schema.columns
-            where table_schema = current_schema() and table_name = any ('{%s}') and data_type = 'text'
-              and column_name in ('name', 'title', 'body', 'label', 'subject', 'message', 'fragment', 'path', 'browser')
-              and table_name <> 'consumer' -- its names identify code
-            """;
-
-    private static final String INVALIDATE = """
-            with raised as (update generation set gen = gen + 1 where shard_key = %1$d returning gen)
-            insert into change (shard_key, gen, everything, days, cells) select %1$d, gen, true, '{}', '{}' from raised
-            """;
 
     void run() {
         String tables = String.join(",", AccountTable.list(AccountTable.KeyAccess.NO_KEY));
-        household.database().execute(household.database().queryText(UPDATES.formatted(member.number, tables)));
-        household.database().execute(INVALIDATE.formatted(member.number));
+        household.database().execute(household.database().queryText("""
+                select string_agg(format('update %%1$I set %%2$I = %%2$I || ''-unreadable-%%1$s'' where shard_key = %d',
+                                         table_name, column_name), ';')
+                from information_schema.columns
+                where table_schema = current_schema() and table_name = any ('{%s}') and data_type = 'text'
+                  and column_name in ('name', 'title', 'body', 'label', 'subject', 'message', 'fragment', 'path', 'browser')
+                  and table_name <> 'consumer' -- its names identify code
+                """.formatted(member.number, tables)));
+        household.database().execute("""
+                with raised as (update generation set gen = gen + 1 where shard_key = %1$d returning gen)
+                insert into change (shard_key, gen, everything, days, cells) select %1$d, gen, true, '{}', '{}' from raised
+                """.formatted(member.number));
         // The next write makes the lake notice the invalidation.
         member.own(
                 "POST /api/corrections",

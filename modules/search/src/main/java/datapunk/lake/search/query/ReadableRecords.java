@@ -28,6 +28,6 @@ record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> f
 
     boolean contains(Columns document) throws IOException {
         long kind = 1L << document.kind();
-        return (fileKinds & kind) != 0 && files.contains(document.key().id()) ? hasChats : (kinds & kind) != 0;
+        return ((fileKinds & kind) != 0 && files.contains(document.key().id())) ? hasChats : (kinds & kind) != 0;
     }
 }

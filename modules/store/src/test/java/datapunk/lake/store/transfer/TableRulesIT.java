@@ -23,24 +23,6 @@ class TableRulesIT {
     private static final Owner ANNA = new Owner(2);
     private static final List<String> DECLARED = AccountTable.list(Restore.values());
 
-    /** Makes a statement for each table that sets its required columns. Every text is "old". */
-    private static final String INSERTS = """
-            select string_agg(statement, ';') from (
-                select format('insert into %%I (%%s) values (%%s)', table_name, string_agg(quote_ident(column_name), ','),
-                    string_agg(quote_literal(case
-                        when data_type in ('ARRAY', 'jsonb') then '{}'
-                        when udt_name in ('timestamptz', 'date') then '2020-01-01'
-                        when udt_name = 'uuid' then md5('')
-                        when udt_name = 'bool' then 'true'
-                        when udt_name = 'geometry' then 'SRID=4326;POINT(1 1)'
-                        when udt_name = 'text' then 'old'
-                        else '2' end), ',')) as statement
-                from information_schema.columns
-                where table_schema = current_schema() and table_name = any ('{%s}') and is_identity = 'NO'
-                  and (is_nullable = 'NO' and column_default is null or column_name in ('shard_key', 'place', 'given'))
-                group by table_name) s
-            """;
-
     private static final String DROP_CHECKS = """
             select string_agg(format('alter table %s drop constraint %I', conrelid::regclass, conname), ';')
             from pg_constraint where contype = 'c' and conrelid in (select attrelid from pg_attribute where attname = 'shard_key')
@@ -51,7 +33,23 @@ class TableRulesIT {
 
     private void fillTables() {
         database.execute(database.queryText(DROP_CHECKS));
-        database.execute(database.queryText(INSERTS.formatted(String.join(",", DECLARED))));
+        // Makes a statement for each table that sets its required columns. Every text is "old".
+        database.execute(database.queryText("""
+                select string_agg(statement, ';') from (
+                    select format('insert into %%I (%%s) values (%%s)', table_name, string_agg(quote_ident(column_name), ','),
+                        string_agg(quote_literal(case
+                            when data_type in ('ARRAY', 'jsonb') then '{}'
+                            when udt_name in ('timestamptz', 'date') then '2020-01-01'
+                            when udt_name = 'uuid' then md5('')
+                            when udt_name = 'bool' then 'true'
+                            when udt_name = 'geometry' then 'SRID=4326;POINT(1 1)'
+                            when udt_name = 'text' then 'old'
+                            else '2' end), ',')) as statement
+                    from information_schema.columns
+                    where table_schema = current_schema() and table_name = any ('{%s}') and is_identity = 'NO'
+                      and (is_nullable = 'NO' and column_default is null or column_name in ('shard_key', 'place', 'given'))
+                    group by table_name) s
+                """.formatted(String.join(",", DECLARED))));
         assertEquals(List.of(), listEmptyTables());
     }
 
