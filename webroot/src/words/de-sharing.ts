@@ -76,7 +76,7 @@ export const sharing: typeof en = {
     hint: 'Mit einem Ort werden auch die Strecken, Fotos und Orte im Umkreis von einigen hundert Metern verborgen.',
   },
   picker: {
-    chat: 'Chat',
+    chat: 'Aus Chat',
     chatPhoto: (when) => `Bild aus einem Chat, ${when}`,
     fromChats: (n) => `„Alle auswählen“ lässt ${plural(n, 'Bild', 'Bilder')} aus Chats aus. Solche Bilder kannst du einzeln auswählen.`,
     label: 'Fotos zum Teilen',

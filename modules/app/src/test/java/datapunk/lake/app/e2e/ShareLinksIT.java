@@ -265,8 +265,8 @@ class ShareLinksIT {
             }
         }
 
-        assertTrue(
-                text.toString().contains("{\"name\":\"Gym\",\"lon\":1.5,\"lat\":2.5,\"radius\":300,\"enabled\":true}"));
+        assertTrue(text.toString()
+                .contains("{\"name\":\"Gym\",\"lon\":1.5,\"lat\":2.5,\"radius\":300,\"enabled\":true,\"home\":false}"));
         assertFalse(text.toString().contains("Unexported"));
     }
 
