@@ -60,8 +60,6 @@ language sql stable set enable_bitmapscan = off set jit = off as $$
     having count(*) > 0
 $$;
 
-set local lake.fence = off;
-
 -- A mark that is older than every use of an option was made under the default ones, unless it came with an export.
 update removed_item r
 set options = '{}',
