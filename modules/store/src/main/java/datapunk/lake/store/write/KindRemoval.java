@@ -57,12 +57,12 @@ final class KindRemoval {
                 all.add(reading);
             }
         }
-        List<UUID> concerned = ids("kinds_lines", shard, statements.uuids(all));
+        List<UUID> concerned = statements.queryList("kinds_lines", UUID.class, shard, statements.uuids(all));
         statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
         var removal = new ReadingRemoval(connection, shard, change);
         long removed = 0;
         if (asked.id().isEmpty()) {
-            Set<UUID> journals = Set.copyOf(ids("kinds_journals", shard));
+            Set<UUID> journals = Set.copyOf(statements.queryList("kinds_journals", UUID.class, shard));
             own.addAll(journals);
             change.events().forgetKinds(asked.kinds());
             if (asked.kinds().contains(ObservationKind.FIX)) {
@@ -109,16 +109,5 @@ final class KindRemoval {
         statements.update("quarantine_copy", own, shard, shared);
         statements.update("reading_move", own, shard, shared, imports);
         return own;
-    }
-
-    private List<UUID> ids(String query, Object... values) throws SQLException {
-        List<UUID> ids = new ArrayList<>();
-        try (var s = statements.prepare(query, values);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                ids.add(found.getObject(1, UUID.class));
-            }
-        }
-        return ids;
     }
 }
