@@ -7,11 +7,13 @@ import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.OtherFields;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.kind.Medium;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -63,6 +65,13 @@ public final class Play {
     /** Marks it as a play of which only the date is known. */
     public Play allDay() {
         attributes.putJson("allDay", "true");
+        return this;
+    }
+
+    /** Names the start that an earlier reader gave to the play with this key, so that it stays hidden or deleted. */
+    public Play formerlyAt(long start, Object... key) {
+        var former = new FormerItem(item.key(key).build().id(), OptionalLong.of(start));
+        attributes.putJson(FormerItem.ATTRIBUTE, former.json());
         return this;
     }
 

@@ -2,11 +2,14 @@ package datapunk.lake.formats.spotify;
 
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.chat.UnixTimes;
 import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonTree;
+import datapunk.lake.formats.json.JsonTreeWriter;
 import datapunk.lake.formats.playback.Play;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Span;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -18,6 +21,9 @@ import java.util.regex.Pattern;
 /** Writes the rows of one file. */
 final class SpotifyPlays {
     private static final Pattern URI = Pattern.compile("spotify:(track|episode|chapter|show|audiobook):(\\w+)");
+
+    /** An offline play that is older at its upload is from a device with a wrong clock. */
+    private static final long MAX_OFFLINE_MILLIS = Duration.ofDays(366).toMillis();
 
     private final Sink sink;
     private final IdentityHashMap<Export.Names, Set<String>> read = new IdentityHashMap<>();
@@ -46,12 +52,34 @@ final class SpotifyPlays {
         } else if (played < 0 || played > Play.MAX_MILLIS) {
             sink.reject("value-invalid", export.played(), element.position(), element.fragment());
         } else {
-            long start = end.getAsLong() - played;
-            write(element, stated.isPresent() ? Span.between(start, end.getAsLong()) : Span.at(start), played);
+            long onlineStart = end.getAsLong() - played;
+            long start = findOfflineStart(row, end.getAsLong()).orElse(onlineStart);
+            write(
+                    element,
+                    stated.isPresent() ? Span.between(start, start + played) : Span.at(start),
+                    played,
+                    onlineStart);
         }
     }
 
-    private void write(JsonElement element, Span span, long played) {
+    private OptionalLong findOfflineStart(JsonTree row, long uploaded) {
+        if (!JsonTreeWriter.toText(row.get("offline")).equals("true")) {
+            return OptionalLong.empty();
+        }
+        OptionalLong start = UnixTimes.millis(
+                        row.get("offline_timestamp").number().orElse(0))
+                .stream()
+                // Exports have seconds or milliseconds, and both must give the same play.
+                .map(time -> time - time % 1000)
+                .filter(time -> time <= uploaded && uploaded - time <= MAX_OFFLINE_MILLIS)
+                .findFirst();
+        if (start.isEmpty()) {
+            sink.assumed("Offline plays without a plausible offline_timestamp have the time of their upload.");
+        }
+        return start;
+    }
+
+    private void write(JsonElement element, Span span, long played, long onlineStart) {
         JsonTree row = element.tree();
         Export.Names names = export.namesIn(row);
         String title = text(row, names.title());
@@ -60,14 +88,15 @@ final class SpotifyPlays {
         String uri = text(row, names.uri());
         Matcher page = URI.matcher(uri);
         // Downloads repeat rows, so equal ones are not numbered.
-        new Play(export.feed(), names.medium(), span, element.position())
+        Object[] key = {uri.isEmpty() ? ItemRecord.key(artist.isEmpty() ? collection : artist, title) : uri, played};
+        Play play = new Play(export.feed(), names.medium(), span, element.position())
                 .named(title, collection, artist)
                 .link(page.matches() ? "https://open.spotify.com/" + page.group(1) + "/" + page.group(2) : "")
-                .putOthers(row, read.computeIfAbsent(names, this::fieldsRead))
-                .write(
-                        sink,
-                        uri.isEmpty() ? ItemRecord.key(artist.isEmpty() ? collection : artist, title) : uri,
-                        played);
+                .putOthers(row, read.computeIfAbsent(names, this::fieldsRead));
+        if (span.start().orElseThrow() != onlineStart) {
+            play.put(export.end(), text(row, export.end())).formerlyAt(onlineStart, key);
+        }
+        play.write(sink, key);
     }
 
     private Set<String> fieldsRead(Export.Names names) {

@@ -32,6 +32,18 @@ public final class SpotifyReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 dates offline plays by their start instead of their upload. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    /** Version 1 counted an offline play twice if it was uploaded twice. */
+    @Override
+    public int oldestCorrectVersion() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
         JsonOutline rows = JsonOutline.of(head);

@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.chat.ChatFiles;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpotifyReaderTest {
     private static final String EXTENDED = ChatFiles.sample("spotify.json");
@@ -78,5 +82,28 @@ class SpotifyReaderTest {
 
         assertEquals(2, sink.items().size());
         assertEquals(1, sink.partial.size());
+    }
+
+    private static CollectingSink readUpload(boolean offline, String timestamp) {
+        return read("[{'ts':'2019-07-13T09:10:00Z','ms_played':60000,'master_metadata_track_name':'Low Tide','offline':"
+                + offline + ",'offline_timestamp':" + timestamp + "}]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1562962200", "1562962200000", "1562962200789"})
+    void anOfflinePlayHasItsOwnStartAndNamesItsFormerOne(String timestamp) {
+        ItemRecord online = readUpload(false, timestamp).items().getFirst();
+        ItemRecord offline = readUpload(true, timestamp).items().getFirst();
+        assertEquals(Span.between(1562962200000L, 1562962260000L), offline.span());
+        assertEquals(
+                Optional.of(new FormerItem(online.id(), online.span().start())), FormerItem.find(offline.attributes()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "0", "1", "1262304000", "1563009001"})
+    void anImplausibleOfflineTimeIsReported(String timestamp) {
+        CollectingSink sink = readUpload(true, timestamp);
+        assertEquals(List.of("2019-07-13T09:09:00Z"), times(sink));
+        assertEquals(1, sink.assumptions.size());
     }
 }
