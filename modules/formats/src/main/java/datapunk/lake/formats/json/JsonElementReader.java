@@ -22,6 +22,9 @@ public final class JsonElementReader {
     /** Most bytes of an element; a larger one is rejected. */
     public static final int MAX_ELEMENT_BYTES = 4 << 20;
 
+    /** Stands for every array in every object at the top level, whatever their names; see {@link #groupNames}. */
+    public static final String GROUPED = "*.*";
+
     private static final String INNER = "[]";
     private static final int MAX_NAME_BYTES = 256;
     private static final int MAX_SKIPPED_NAMES = 32;
@@ -41,6 +44,7 @@ public final class JsonElementReader {
 
     private final Set<String> dropped;
     private final List<String> skippedNames = new ArrayList<>();
+    private final String[] groupNames = {"", ""};
     private State state = State.START;
     private boolean rootIsArray;
     private boolean inInnerArray;
@@ -122,6 +126,11 @@ public final class JsonElementReader {
         return List.copyOf(skippedNames);
     }
 
+    /** With {@link #GROUPED}, the names of the object and of the array that have the last element. */
+    public List<String> groupNames() {
+        return List.of(groupNames);
+    }
+
     private Optional<JsonElement> start() throws IOException {
         if (bytes.peek() == 0xEF) {
             bytes.read();
@@ -177,6 +186,10 @@ public final class JsonElementReader {
                 ? null
                 : new JsonTextDecoder().decode(bytes.captured(), 0, bytes.capturedLength());
         name = within + (decoded == null ? "…" : decoded);
+        if (wanted.contains(GROUPED)) {
+            groupNames[within.isEmpty() ? 0 : 1] = name.substring(within.length());
+            name = within + "*";
+        }
         bytes.shrink();
         if (bytes.peekNonBlank() != ':') {
             return unexpected();

@@ -33,7 +33,7 @@ public final class DeviceName {
         return n >= 4 && STORES.contains(parts[n - 4]) ? name(parts[n - 3], parts[n - 2]) : null;
     }
 
-    private static String name(String user, String device) {
+    static String name(String user, String device) {
         return (user + "/" + device).toLowerCase(Locale.ROOT);
     }
 }

@@ -13,13 +13,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Reads messages of OwnTracks in JSON: a list of them, one for each line, a single one, or an answer of the Recorder,
- * which has the list in {@code data}.
+ * which has the list in {@code data}. Its tool ocat writes {@code locations}, and its web interface a list for each
+ * user and device.
  */
 public final class OwnTracksJsonReader implements FormatReader {
     static final String READ =
@@ -27,6 +29,7 @@ public final class OwnTracksJsonReader implements FormatReader {
     static final String UNREAD = "encrypted messages, which need their key; settings and commands; images";
 
     private static final String DATA = "data";
+    private static final String LOCATIONS = "locations";
 
     @Override
     public String format() {
@@ -35,12 +38,16 @@ public final class OwnTracksJsonReader implements FormatReader {
 
     @Override
     public FormatDescription description() {
-        return new FormatDescription("OwnTracks", "the Recorder, or an app that received the messages", READ, UNREAD);
+        return new FormatDescription(
+                "OwnTracks",
+                "the Recorder, its ocat tool or web interface, or an app that received the messages",
+                READ,
+                UNREAD);
     }
 
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -49,7 +56,30 @@ public final class OwnTracksJsonReader implements FormatReader {
         if (outline.root() == JsonOutline.Root.OTHER) {
             return 0;
         }
-        return Math.max(certainty(outline), certainty(JsonOutline.ofArray(head, DATA)));
+        return isGrouped(head)
+                ? 80
+                : Math.max(certainty(outline), certainty(JsonOutline.ofArray(head, findList(head))));
+    }
+
+    private static String findList(ContentHead head) {
+        return JsonOutline.ofArray(head, DATA).names().isEmpty() ? LOCATIONS : DATA;
+    }
+
+    private static boolean isGrouped(ContentHead head) {
+        if (!head.startsWith('{')
+                || certainty(JsonOutline.of(head)) > 0
+                || !head.text().contains("\"tst\"")) {
+            return false;
+        }
+        try {
+            return new JsonElementReader(head.stream(), Set.of(JsonElementReader.GROUPED), Set.of())
+                    .next()
+                    .flatMap(first -> first.tree().get("_type").text())
+                    .filter("location"::equals)
+                    .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static int certainty(JsonOutline messages) {
@@ -68,13 +98,28 @@ public final class OwnTracksJsonReader implements FormatReader {
         var head = new ContentHead(start);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), content.bytes());
         var messages = new MessageParser(sink, "points", DeviceName.ofPath(content.path()));
-        boolean answer = !JsonOutline.ofArray(head, DATA).names().isEmpty();
-        if (answer || !head.startsWith('{')) {
-            list(whole, answer ? DATA : "", messages, sink);
+        String list = findList(head);
+        boolean answer = !JsonOutline.ofArray(head, list).names().isEmpty();
+        if (isGrouped(head)) {
+            readGroups(whole, sink);
+        } else if (answer || !head.startsWith('{')) {
+            list(whole, answer ? list : "", messages, sink);
         } else if (hasMessageInFirstLine(head)) {
             lines(whole, messages);
         } else {
             messages.message(new JsonDocument().read(whole), 0);
+        }
+    }
+
+    private static void readGroups(InputStream in, Sink sink) throws IOException {
+        var elements = new JsonElementReader(in, Set.of(JsonElementReader.GROUPED), Set.of());
+        elements.forEach(sink, element -> {
+            List<String> names = elements.groupNames();
+            new MessageParser(sink, "points", DeviceName.name(names.getFirst(), names.getLast()))
+                    .message(element, element.position());
+        });
+        if (!elements.skippedNames().isEmpty()) {
+            sink.assumed("Values that are not grouped by user and device were left out.");
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.chat.ChatFiles;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
@@ -18,6 +19,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What both readers promise, because recorded and received messages are the same. */
 final class OwnTracksReaderTest {
@@ -181,5 +184,21 @@ final class OwnTracksReaderTest {
 
     private static ContentHead head(String text) {
         return new ContentHead(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"count":2,"locations":[@,@]} | [null, null]
+        {"ada":{"old":[]},"Sam.L":{"phone":[@],"tab.2":[@]},"data":{"car":[@]}} | [sam.l/phone, sam.l/tab.2, data/car]
+        """)
+    void theExportsOfTheRecorderAreRead(String wrapper, String devices) {
+        String text = wrapper.replace("@", LOCATION).replace('\'', '"');
+        assertEquals("owntracks-json", ChatFiles.format(text));
+        CollectingSink sink = json(text);
+        assertEquals(
+                devices,
+                sink.positions().stream().map(PositionRecord::device).toList().toString());
+        assertEquals(List.of(), sink.reasons());
+        assertEquals(List.of(), sink.partial);
     }
 }
