@@ -11,6 +11,7 @@ import datapunk.lake.formats.archive.Zip;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -291,6 +292,8 @@ final class ContentDispatcher {
     private void reportUnread(String path, long size, ContentHead head, ArchiveLevel level) {
         Optional<String> refusal = readers.wrongExport(head)
                 .or(() -> readers.all().stream()
+                        // The reader of location tables has advice for any table, so it comes last.
+                        .sorted(Comparator.comparing(reader -> reader.format().equals("csv")))
                         .flatMap(reader -> reader.whatIsMissing(head).stream())
                         .findFirst()
                         .map(missing -> UnreadContent.describe(head, missing)));

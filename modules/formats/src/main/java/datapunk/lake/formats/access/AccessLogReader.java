@@ -59,7 +59,7 @@ public final class AccessLogReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        CsvHead table = CsvHead.of(head);
+        CsvHead table = CsvHead.of(head).belowTitle();
         boolean log = table.has(TIME, PRODUCT) || table.has(TIME, "IP Address");
         return log || table.has("Gaia ID", DEVICE) ? 95 : 0;
     }
@@ -67,7 +67,7 @@ public final class AccessLogReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
-        table.nextAsColumns();
+        table.nextAsColumnsBelowTitle();
         int time = table.column(TIME);
         int title = table.column(time >= 0 ? PRODUCT : table.column(MODEL) >= 0 ? MODEL : DEVICE);
         int[] key =

@@ -3,6 +3,8 @@ package datapunk.lake.formats.csv;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The first rows of a table, by which its format is recognised.
@@ -39,6 +41,24 @@ public record CsvHead(List<List<String>> rows) {
             }
         }
         return false;
+    }
+
+    /** The same without the title rows at its top. Read such a table with {@link CsvTable#nextAsColumnsBelowTitle}. */
+    public CsvHead belowTitle() {
+        return new CsvHead(rows.stream().dropWhile(CsvHead::isTitle).toList());
+    }
+
+    static boolean isTitle(List<String> row) {
+        return row.stream().filter(cell -> !cell.isEmpty()).count() < 2;
+    }
+
+    /** A sentence that says which of the columns of a format the first row lacks, if any. */
+    public Optional<String> describeMissing(String format, String... names) {
+        List<String> missing = Stream.of(names).filter(name -> !has(name)).toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "It resembles " + format + ", but lacks these columns: " + String.join(", ", missing) + ".");
     }
 
     /** Whether the first row has a cell with each of these names, written as {@link CsvTable#column} takes them. */

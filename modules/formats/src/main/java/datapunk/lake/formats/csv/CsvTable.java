@@ -132,6 +132,19 @@ public final class CsvTable {
         return isThere;
     }
 
+    /** The same, but skips and reports title rows, which have only one value. */
+    public boolean nextAsColumnsBelowTitle() throws IOException {
+        while (nextAsColumns()) {
+            if (!CsvHead.isTitle(columns)) {
+                return true;
+            }
+            if (sink != null) {
+                sink.assumed("Title rows above the table were left out.");
+            }
+        }
+        return false;
+    }
+
     /** The names of the columns as the source states them. */
     public List<String> columns() {
         return columns;

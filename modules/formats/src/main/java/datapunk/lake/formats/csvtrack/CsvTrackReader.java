@@ -101,9 +101,11 @@ public final class CsvTrackReader implements FormatReader {
             return "Found no latitude and longitude columns, and X and Y do not look like a timed track in"
                     + " degrees. If they are degrees, rename them to \"longitude\" and \"latitude\".";
         }
-        String missing = columns.has(Role.LATITUDE)
-                ? "longitude column"
-                : columns.has(Role.LONGITUDE) ? "latitude column" : "latitude and longitude columns";
+        if (!columns.has(Role.LATITUDE) && !columns.has(Role.LONGITUDE)) {
+            return "If it is an export that was edited, import the original file instead. Found no latitude and longitude columns;"
+                    + " if it has locations, name the columns \"latitude\", \"longitude\" and \"time\".";
+        }
+        String missing = columns.has(Role.LATITUDE) ? "longitude column" : "latitude column";
         return "Found no " + missing + ". To import points, name the columns \"latitude\", \"longitude\" and \"time\".";
     }
 

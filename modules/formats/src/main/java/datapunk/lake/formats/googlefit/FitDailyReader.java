@@ -62,7 +62,7 @@ public final class FitDailyReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        CsvHead table = CsvHead.of(head);
+        CsvHead table = CsvHead.of(head).belowTitle();
         if (table.rows().isEmpty() || table.rows().getFirst().size() < 2) {
             return 0;
         }
@@ -98,7 +98,7 @@ public final class FitDailyReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
-        table.nextAsColumns();
+        table.nextAsColumnsBelowTitle();
         var columns = new FitColumns(table.columns());
         String date = isDate(content.name()) ? content.name().substring(0, DATE.length()) : "";
         var attributes = new AttributesBuilder();

@@ -49,7 +49,7 @@ public final class HomeAssistantReader implements FormatReader {
     @Override
     public int certainty(ContentHead head) {
         if (!head.startsWith('[')) {
-            return CsvHead.of(head).has("entity_id", "state", "last_changed") ? 95 : 0;
+            return CsvHead.of(head).belowTitle().has("entity_id", "state", "last_changed") ? 95 : 0;
         }
         String beginning = head.latin1(BEGINNING);
         return beginning.contains("\"entity_id\"")
@@ -82,7 +82,7 @@ public final class HomeAssistantReader implements FormatReader {
     }
 
     private static void table(CsvTable table, StateParser states, Sink sink) throws IOException {
-        table.nextAsColumns();
+        table.nextAsColumnsBelowTitle();
         sink.count("columns", table.columns().size());
         while (table.next()) {
             JsonTree state = JsonTree.emptyObject();

@@ -27,7 +27,7 @@ final class DatedTable {
                     .decide(content.options().dateOrder(), sink);
             twice.rewind();
             CsvTable table = CsvTable.of(twice, content.options(), sink);
-            table.nextAsColumns();
+            table.nextAsColumnsBelowTitle();
             rows.read(table, order);
         } finally {
             twice.release();
@@ -38,7 +38,7 @@ final class DatedTable {
         var survey = new DateSurvey();
         try {
             CsvTable table = CsvTable.of(in, options, null);
-            table.nextAsColumns();
+            table.nextAsColumnsBelowTitle();
             int date = table.column(column);
             while (table.nextComplete(table.columns().size())) {
                 ViewingDate.parse(table.get(date)).ifPresent(survey::add);

@@ -15,6 +15,7 @@ import datapunk.lake.model.Span;
 import datapunk.lake.model.kind.Medium;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -56,7 +57,15 @@ public final class NetflixActivityReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        return CsvHead.of(head).has(PROFILE, START, DURATION, TITLE) ? CERTAIN : 0;
+        return CsvHead.of(head).belowTitle().has(PROFILE, START, DURATION, TITLE) ? CERTAIN : 0;
+    }
+
+    @Override
+    public Optional<String> whatIsMissing(ContentHead head) {
+        CsvHead table = CsvHead.of(head).belowTitle();
+        return table.has(PROFILE, TITLE)
+                ? table.describeMissing("Netflix's viewing activity", START, DURATION)
+                : Optional.empty();
     }
 
     @Override

@@ -18,6 +18,7 @@ import datapunk.lake.model.Span;
 import datapunk.lake.model.kind.Medium;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -27,6 +28,7 @@ public final class NetflixHistoryReader implements FormatReader {
     private static final long DAY = 86_400_000;
     private static final String TITLE = "Title";
     private static final String DATE = "Date";
+    private static final String FILE = "NetflixViewingHistory";
 
     @Override
     public String format() {
@@ -54,14 +56,33 @@ public final class NetflixHistoryReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        CsvHead table = CsvHead.of(head);
-        boolean isHistory = table.has(TITLE, DATE)
-                && table.rows().getFirst().size() == 2
+        CsvHead table = CsvHead.of(head).belowTitle();
+        // Many other tables have a title and a date among their columns.
+        return hasDatedTitles(table)
+                        && (head.name().startsWith(FILE)
+                                || table.rows().getFirst().stream()
+                                                .filter(name -> !name.isEmpty())
+                                                .count()
+                                        == 2)
+                ? 80
+                : 0;
+    }
+
+    private static boolean hasDatedTitles(CsvHead table) {
+        return table.has(TITLE, DATE)
                 && table.rows().stream()
                         .flatMap(List::stream)
                         .flatMap(cell -> ViewingDate.parse(cell).stream())
                         .anyMatch(date -> date.seconds().isEmpty());
-        return isHistory ? 80 : 0;
+    }
+
+    @Override
+    public Optional<String> whatIsMissing(ContentHead head) {
+        CsvHead table = CsvHead.of(head).belowTitle();
+        return hasDatedTitles(table)
+                ? Optional.of("It resembles a Netflix viewing history, but has other columns besides Title and Date."
+                        + " If it is one, delete them or name the file " + FILE + ".csv.")
+                : Optional.empty();
     }
 
     @Override

@@ -56,13 +56,13 @@ public final class GooglePayReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        return CsvHead.of(head).has("Time", ID, WHAT, "Product", "Amount") ? 90 : 0;
+        return CsvHead.of(head).belowTitle().has("Time", ID, WHAT, "Product", "Amount") ? 90 : 0;
     }
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
-        table.nextAsColumns();
+        table.nextAsColumnsBelowTitle();
         int time = table.column("Time");
         int id = table.column(ID);
         int what = table.column(WHAT);

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads the tables that tools export from Last.fm, with a header or without one. */
 public final class LastFmCsvReader implements FormatReader {
@@ -27,6 +28,10 @@ public final class LastFmCsvReader implements FormatReader {
 
     private static final int TESTED_BYTES = 2048;
     private static final int TESTED_ROWS = 5;
+
+    /** Seconds or milliseconds with an exponent or thousands separators, of which no digit was rounded away. */
+    private static final Pattern REFORMATTED =
+            Pattern.compile("\\d[.,](?:\\d{9}[Ee]\\+?0?9|\\d{12}[Ee]\\+?12)|\\d(?:[.,'’\\h]\\d{3}){3,4}");
 
     /** The numbers of the columns. */
     private record Columns(int artist, int album, int track, int time, int count) {
@@ -69,9 +74,15 @@ public final class LastFmCsvReader implements FormatReader {
         return Set.of(ReadOptions.Option.ENCODING);
     }
 
+    /** Version 2 reads rows whose Unix time a spreadsheet has reformatted. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
-        CsvHead table = CsvHead.of(head);
+        CsvHead table = CsvHead.of(head).belowTitle();
         if (table.has("artist", "track") && Columns.of(table.rows().getFirst()).isPresent()) {
             return 95;
         }
@@ -86,7 +97,12 @@ public final class LastFmCsvReader implements FormatReader {
                 .find()) {
             return false;
         }
-        List<List<String>> rows = CsvTable.firstRows(head, TESTED_ROWS + 1);
+        List<List<String>> rows = new CsvHead(CsvTable.firstRows(head, TESTED_ROWS + 1))
+                .belowTitle().rows().stream()
+                        .map(row -> row.size() > 4 && row.stream().skip(4).allMatch(String::isEmpty)
+                                ? row.subList(0, 4)
+                                : row)
+                        .toList();
         // The last row may be cut.
         List<List<String>> tested = rows.size() > 1 ? rows.subList(0, rows.size() - 1) : rows;
         return rows.stream().anyMatch(row -> row.size() == 4 && isWrittenTime(row.getLast()))
@@ -99,9 +115,17 @@ public final class LastFmCsvReader implements FormatReader {
     }
 
     @Override
+    public Optional<String> whatIsMissing(ContentHead head) {
+        CsvHead table = CsvHead.of(head).belowTitle();
+        return table.has("artist", "track")
+                ? table.describeMissing("a Last.fm history", "album", table.has("utc_time") ? "utc_time" : "uts")
+                : Optional.empty();
+    }
+
+    @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
-        if (!table.nextAsColumns()) {
+        if (!table.nextAsColumnsBelowTitle()) {
             return;
         }
         Optional<Columns> header = Columns.of(table.columns());
@@ -120,15 +144,31 @@ public final class LastFmCsvReader implements FormatReader {
 
     private static void write(CsvTable row, Columns columns, CsvAttributes others, Feed feed, Sink sink) {
         sink.count("scrobbles");
-        OptionalLong time = LastFm.time(row.get(columns.time()));
+        OptionalLong time = LastFm.time(restoreDigits(row.get(columns.time())));
+        boolean usesWrittenTime = time.isEmpty();
+        if (usesWrittenTime) {
+            time = LastFm.time(row.get(row.column("utc_time")));
+        }
         if (time.isEmpty()) {
-            row.rejectTime(columns.time(), "date");
+            // The name of the user, which may follow that of the column, does not belong in a report.
+            row.rejectTime(
+                    columns.time(),
+                    Columns.of(row.columns()).isEmpty()
+                            ? "date"
+                            : row.columns().get(columns.time()).replaceFirst("#.*", ""));
             return;
+        }
+        if (usesWrittenTime) {
+            sink.assumed("Rows without an exact uts have the time in utc_time, which has no seconds.");
         }
         String title = row.get(columns.track());
         String artist = row.get(columns.artist());
-        new Play(feed, Medium.MUSIC, Span.at(time.getAsLong()), row.position())
+        new Play(usesWrittenTime ? MINUTES : feed, Medium.MUSIC, Span.at(time.getAsLong()), row.position())
                 .named(title, row.get(columns.album()), artist)
                 .writeRow(sink, row, others, artist, title);
+    }
+
+    private static String restoreDigits(String time) {
+        return REFORMATTED.matcher(time).matches() ? time.replaceAll("[Ee].*|\\D", "") : time;
     }
 }

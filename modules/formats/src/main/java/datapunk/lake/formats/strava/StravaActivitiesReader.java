@@ -44,7 +44,7 @@ public final class StravaActivitiesReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        CsvHead table = CsvHead.of(head);
+        CsvHead table = CsvHead.of(head).belowTitle();
         if (table.has("Activity ID", "Activity Date", "Activity Type")) {
             return 95;
         }
@@ -59,7 +59,7 @@ public final class StravaActivitiesReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
-        table.nextAsColumns();
+        table.nextAsColumnsBelowTitle();
         sink.count("columns", table.columns().size());
         var activities = new ActivityParser(table, sink);
         long rows = 0;
