@@ -109,6 +109,7 @@ export const purposes = {
   reading_pkey: 'Findet das Ergebnis des Einlesens einer Datei.',
   rejected_message_journal: 'Listet die abgelehnten Live-Nachrichten eines Tages.',
   rejected_message_pkey: 'Findet eine abgelehnte Live-Nachricht.',
+  lowered_total_pkey: 'Findet die Zählwerte eines Tages, die ein Gerät nach unten korrigiert hat.',
   rollup_pkey: 'Findet die zusammengefassten Messwerte eines Tages.',
   series_pkey: 'Findet die Messwerte eines Tages.',
   session_pkey: 'Listet und beendet Browser-Sitzungen.',

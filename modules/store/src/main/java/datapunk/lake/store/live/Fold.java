@@ -182,6 +182,7 @@ final class Fold {
             throws SQLException {
         long messages = 0;
         long rejected = 0;
+        var totals = new SentTotals();
         var gathered = new Observations.Builder(deliveries.size());
         Map<Long, Locality> cells = new HashMap<>();
         Map<Long, String> names = new HashMap<>();
@@ -189,6 +190,7 @@ final class Fold {
             Delivery delivery = each.next().unpack();
             if (delivery.replaces().isEmpty()) {
                 messages++;
+                totals.add(delivery.observations());
             } else {
                 long taken = statements.queryLong(
                         "message_take", shard, delivery.replaces().getAsLong());
@@ -212,6 +214,7 @@ final class Fold {
         if (gone > 0) {
             cells.keySet().retainAll(ObservationWriter.cellsOf(kept));
         }
+        totals.write(statements, shard);
         var fixes = new PendingFixes(cells);
         Counts counts = writer.add(List.of(new Contribution<>(kept, journal.id(), Set.of())), fixes)
                 .getFirst();

@@ -7,10 +7,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Steps, ways and energy that a phone and a watch counted at the same time count once: as the device says that counted
@@ -24,21 +22,10 @@ public final class CountedOnce {
     /** The share of each measurement of a day that counts, 0 to 1. */
     static double[] shares(DaySlice<MeasurementTable> day) {
         double[] shares = sharesByDevice(day);
-        MeasurementTable table = day.table();
-        Set<Long> devices = new HashSet<>();
-        for (int row = day.to() - 1; row >= day.from(); row--) {
+        for (int row = day.to() - 2; row >= day.from(); row--) {
             int at = row - day.from();
-            boolean isLast = row == day.to() - 1;
-            if (!isLast && table.time(row) != table.time(row + 1) && !devices.isEmpty()) {
-                devices = new HashSet<>();
-            }
-            // A later export may revise a device's count of a minute. The rows are ordered by value, so the highest
-            // counts.
-            if (table.interval(row) == MINUTE && !devices.add(table.devices()[row])) {
-                shares[at] = 0;
-            }
             // Equal counts of several devices are one measurement, of which only the first row is read.
-            if (!isLast && day.repeatsKey(row + 1)) {
+            if (day.repeatsKey(row + 1)) {
                 shares[at] = Math.max(shares[at], shares[at + 1]);
             }
         }

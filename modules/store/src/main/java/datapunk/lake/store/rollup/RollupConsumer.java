@@ -3,6 +3,7 @@ package datapunk.lake.store.rollup;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.pg.Sql;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.consumer.DayConsumer;
@@ -12,8 +13,10 @@ import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Keeps the rollups of measurements: by the quarter of an hour, and by the minute where that is much less than all. */
@@ -23,7 +26,7 @@ public final class RollupConsumer extends DayConsumer {
     /** Steps of every day. All time zones differ from UTC by a multiple of it. */
     public static final int QUARTER = 15;
 
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int DAYS_AT_ONCE = 100;
     /** Days with fewer measurements are read as they are. */
     private static final int MIN_SIZE_FOR_MINUTES = 4 * 24 * 60;
@@ -52,6 +55,8 @@ public final class RollupConsumer extends DayConsumer {
             var stored =
                     new BlockDays<>(connection, shard, stream.getKey(), BlockRows.MEASUREMENTS, new ChangeBuilder());
             Map<Integer, List<Rollup>> rollups = new TreeMap<>();
+            ObservationKind kind = stream.getKey().kind();
+            ResentTotals totals = readTotals(connection, shard, stream.getKey(), stream.getValue());
             stored.forEachPiece(
                     stream.getValue(),
                     Rollup.MEASUREMENTS_AT_ONCE,
@@ -59,10 +64,31 @@ public final class RollupConsumer extends DayConsumer {
                             piece.day(),
                             rollups(
                                     rollups.getOrDefault(piece.day(), List.of()),
-                                    piece,
-                                    stream.getKey().kind())));
+                                    kind.isCounter() ? totals.choose(piece) : piece,
+                                    kind)));
             write(connection, shard, stream.getKey().id(), rollups);
         }
+    }
+
+    private static ResentTotals readTotals(Connection connection, int shard, Stream stream, List<Integer> days)
+            throws SQLException {
+        String feed = "";
+        Set<ResentTotals.Total> lowered = new HashSet<>();
+        try (var statement = connection.prepareStatement(Sql.of(RollupConsumer.class, "lowered"))) {
+            statement.setObject(1, days.toArray(Integer[]::new));
+            statement.setInt(2, shard);
+            statement.setLong(3, stream.id());
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    feed = rows.getString(1);
+                    if (rows.getObject(2) != null) {
+                        lowered.add(new ResentTotals.Total(
+                                rows.getLong(2), rows.getInt(3), rows.getLong(4), rows.getDouble(5)));
+                    }
+                }
+            }
+        }
+        return new ResentTotals(feed, lowered);
     }
 
     /** The rollups of a day, continued by its next piece. */

@@ -74,7 +74,8 @@ public final class Schema {
             "V059_mark_scopes",
             "V060_albums",
             "V061_data_folders",
-            "V062_hidden_places");
+            "V062_hidden_places",
+            "V063_lowered_totals");
 
     private Schema() {}
 

@@ -60,6 +60,13 @@ public final class ReadingRemoval {
                             new Supports(connection, shard, portion.stream().id()))
                     .remove(portion.days(), readings);
             change.add(pending);
+            if (portion.stream().live() && portion.stream().kind().isCounter()) {
+                statements.update(
+                        "totals_forget",
+                        shard,
+                        portion.stream().id(),
+                        portion.days().toArray(Integer[]::new));
+            }
         }
         return removed;
     }

@@ -1,17 +1,20 @@
 package datapunk.lake.store.query.scan;
 
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DayPieces;
 import datapunk.lake.store.block.DaySlice;
+import datapunk.lake.store.rollup.ResentTotals;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
 import io.vertx.sqlclient.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -85,11 +88,42 @@ public final class SeriesScan {
         pieces.flush();
     }
 
+    /** Like {@link #visit}, without the counts that their device has {@linkplain ResentTotals replaced}. */
+    public static void visitCounted(
+            LakeSnapshot snapshot,
+            ObservationKind kind,
+            List<SourceDay<StoredPart>> parts,
+            Consumer<SourceDay<MeasurementTable>> visitor) {
+        if (!kind.isCounter()) {
+            visit(snapshot, parts, visitor);
+            return;
+        }
+        var live = parts.stream()
+                .filter(part -> Feed.isLive(part.feed()))
+                .mapToInt(SourceDay::day)
+                .summaryStatistics();
+        Map<String, Set<ResentTotals.Total>> lowered = new HashMap<>();
+        if (live.getCount() > 0) {
+            for (Row row : snapshot.rows("lowered_totals", kind.code(), live.getMin(), live.getMax())) {
+                lowered.computeIfAbsent(row.getString(0), _ -> new HashSet<>())
+                        .add(new ResentTotals.Total(
+                                row.getLong(1), row.getInteger(2), row.getLong(3), row.getDouble(4)));
+            }
+        }
+        visit(snapshot, parts, day -> {
+            var totals = new ResentTotals(day.feed(), lowered.getOrDefault(day.feed(), Set.of()));
+            visitor.accept(new SourceDay<>(
+                    day.feed(),
+                    day.day(),
+                    totals.choose(DaySlice.whole(day.content())).table()));
+        });
+    }
+
     /** Sums up days that have no current rollup, in their order. @param days with the ids of their streams */
     private static List<SourceDay<Rollup>> sumUp(
             LakeSnapshot snapshot, List<SourceDay<Long>> days, ObservationKind kind, int minutes) {
         List<SourceDay<Rollup>> rollups = new ArrayList<>();
-        visit(snapshot, parts(snapshot, days, Period.ALWAYS), piece -> {
+        visitCounted(snapshot, kind, parts(snapshot, days, Period.ALWAYS), piece -> {
             Rollup rollup = Rollup.of(DaySlice.whole(piece.content()), kind, minutes);
             snapshot.memory().add((long) BYTES_PER_STEP * rollup.size());
             if (!rollups.isEmpty()
@@ -153,7 +187,7 @@ public final class SeriesScan {
         }
         Map<Boolean, List<SourceDay<Long>>> isCoarse =
                 missing.stream().collect(Collectors.partitioningBy(coarse::contains));
-        visit(snapshot, parts(snapshot, isCoarse.getOrDefault(true, List.of()), Period.ALWAYS), raw);
+        visitCounted(snapshot, kind, parts(snapshot, isCoarse.getOrDefault(true, List.of()), Period.ALWAYS), raw);
         sumUp(snapshot, isCoarse.getOrDefault(false, List.of()), kind, RollupConsumer.QUARTER)
                 .forEach(quarters);
     }

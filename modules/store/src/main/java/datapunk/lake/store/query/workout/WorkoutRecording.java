@@ -95,7 +95,7 @@ public final class WorkoutRecording {
     private List<Sample> readMeasurements(ObservationKind kind) {
         Map<Device, List<Sample>> series = newDeviceMap();
         var parts = SeriesScan.parts(snapshot, kind, period.firstDay(), period.endDay(), period);
-        SeriesScan.visit(snapshot, parts, day -> {
+        SeriesScan.visitCounted(snapshot, kind, parts, day -> {
             MeasurementTable table = day.content();
             for (int row = 0; row < table.size(); row++) {
                 long time = table.time(row) + (kind.isCounter() ? Math.max(0, table.interval(row)) : 0);
