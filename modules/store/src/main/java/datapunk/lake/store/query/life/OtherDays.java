@@ -57,8 +57,8 @@ final class OtherDays {
     /** The same, with the days that have only emails, chats, posts or plays. */
     NavigableMap<Integer, List<Sighting>> findAll() {
         for (Row row : inGaps("other_messages")) {
-            add(dayOf(row.getLong(0)));
-            add(dayOf(row.getLong(1)));
+            long time = row.getLong(0);
+            add(row.getBoolean(1) ? (int) Math.floorDiv(time, Fix.DAY) : dayOf(time));
         }
         return findPhotos();
     }
