@@ -8,6 +8,7 @@
   import Image from '@lucide/svelte/icons/image'
   import ListChecks from '@lucide/svelte/icons/list-checks'
   import Mail from '@lucide/svelte/icons/mail'
+  import MapPin from '@lucide/svelte/icons/map-pin'
   import Megaphone from '@lucide/svelte/icons/megaphone'
   import MessageCircle from '@lucide/svelte/icons/message-circle'
   import Moon from '@lucide/svelte/icons/moon'
@@ -51,7 +52,7 @@
   const PHOTO_COLUMNS = 4
 
   const ICONS: Record<Family, typeof Mail> = {
-    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge,
+    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge, place: MapPin,
   }
   const iconOf = (e: Entry) => (e.session ? Music : ICONS[familyOf(e)])
   const roomy = $derived(isRoomy(day ?? [entries]))

@@ -31,6 +31,10 @@ export function discsOf(parts: Part[]): Disc[] {
   return [...discs.values()]
 }
 
+/** The placemarks among a day's entries. Their names yield to those of its places. */
+export const placemarkDiscs = (entries: Entry[]): Disc[] =>
+  entries.flatMap(({ id, kind, at, title = '' }): Disc[] => (kind === 'place' && at ? [{ id, at, colour: '--dim', name: title, radius: 5, rank: 0 }] : []))
+
 /** A ring around where one was at a moment. */
 export function ringAt(parts: Part[], discs: Disc[], moment: number | undefined): Marks {
   const at = moment === undefined ? undefined : positionAt(parts, moment)

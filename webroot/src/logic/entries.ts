@@ -2,7 +2,7 @@ import type { Entry } from '../api/types'
 import type { Part } from './story'
 
 /** Groups of entries that are told alike. */
-export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'install' | 'measure'
+export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'install' | 'measure' | 'place'
 
 const FAMILIES: Record<string, Family> = {
   media: 'photo', message: 'mail', chat: 'chat', call: 'call', post: 'post', note: 'note', event: 'event', task: 'task', workout: 'workout', sleep: 'sleep', watch: 'watch',
@@ -54,7 +54,8 @@ export const isRoomy = (parts: Entry[][]): boolean => parts.reduce((rows, entrie
 /** Whether records of a kind are shown on their day. */
 export const isEntryKind = (kind: string): boolean => kind in FAMILIES
 
-export const familyOf = (entry: Entry): Family => FAMILIES[entry.kind] ?? 'web'
+/** Few places are entries, so they are not among the kinds that are counted as such. */
+export const familyOf = (entry: Entry): Family => (entry.kind === 'place' ? 'place' : (FAMILIES[entry.kind] ?? 'web'))
 
 /** How many there are of each family, the most telling first. @param kinds numbers of observations by kind */
 export function countsOf(kinds: Record<string, number>): [Family, number][] {
@@ -68,7 +69,7 @@ export const nameOf = (person: string): string => person.replace(/ *<[^<>]*>$/, 
 
 function mostUnfolded(family: Family, roomy: boolean): number {
   if (family === 'chat' || family === 'call') return Infinity
-  return family === 'photo' ? 1 : roomy && family === 'mail' ? FEW_MAILS : FEW
+  return family === 'photo' ? 1 : roomy && (family === 'mail' || family === 'place') ? FEW_MAILS : FEW
 }
 
 /** The rows of some entries in the order of time, folded by listening session and where there are many of a family. */

@@ -41,6 +41,8 @@ export interface Group {
 const IDENTIFIED_BY_TITLE = ['web_visit', 'search', 'watch']
 /** What a source reported about the timeline. It mostly repeats the derived places. */
 const TIMELINE_KINDS = ['stay', 'move', 'path']
+/** The sources whose places are entries of their day if they have a time. */
+const PLACEMARK_SOURCES = ['kml', 'gpx', 'geojson', 'csv']
 const PREVIEW_ROWS = 4
 const PREVIEW_PHOTOS = 12
 const SNIPPET_LEAD = 30
@@ -70,7 +72,7 @@ function destination({ id, kind, source, date, place_id: place }: Hit, life: Lif
   if (source === 'lake' && kind === 'note' && startsTrip(life, date)) return undefined
   if (source === 'lake') return { page: kind === 'trip' ? 'trip' : 'day', id: date }
   if (isChat(kind)) return { page: 'day', id: date }
-  if (isEntryKind(kind)) return { page: 'day', id: date, entry: id }
+  if (isEntryKind(kind) || (kind === 'place' && PLACEMARK_SOURCES.includes(source))) return { page: 'day', id: date, entry: id }
   return TIMELINE_KINDS.includes(kind) ? { page: 'day', id: date } : undefined
 }
 

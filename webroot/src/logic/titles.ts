@@ -81,6 +81,7 @@ export function contentTitle(entries: Entry[], values: Series[]): string | undef
   const kinds: Record<string, number> = {}
   for (const { kind } of entries) kinds[kind] = (kinds[kind] ?? 0) + 1
   const families = countsOf(kinds).filter(([family]) => family !== 'measure' && family !== 'sleep').sort((a, b) => b[1] - a[1])
+  if (kinds['place']) families.push(['place', kinds['place']])
   const steps = values.find((s) => s.kind === 'steps')?.points[0]?.value
   const topics = [...(steps ? [w.entries.steps(steps)] : []), ...families.map(([family, n]) => w.entries.many[family](n))]
   return workoutTitle(entries) ?? (topics.length ? w.list(topics.slice(0, 2)) : values.length || entries.length ? w.vitals.data : undefined)

@@ -4,7 +4,7 @@
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
   import type { Bounds, Entry } from '../api/types'
-  import { boundsOfDay, discsOf, movesDuring, ringAt, waysOf } from '../day/scene'
+  import { boundsOfDay, discsOf, movesDuring, placemarkDiscs, ringAt, waysOf } from '../day/scene'
   import Actions from '../day/Actions.svelte'
   import { DayData } from '../day/data.svelte'
   import DayDock from '../day/DayDock.svelte'
@@ -99,7 +99,7 @@
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 
-  const discs = $derived(discsOf(parts))
+  const discs = $derived([...discsOf(parts), ...(editor.panel ? [] : placemarkDiscs(entries))])
   const ways = $derived.by(() => {
     const known = waysOf(worked)
     return { ends: track?.ends ?? known.ends, ways: [...known.ways, ...((track ?? openWay)?.pieces ?? []).map((p) => ({ ...p, mode: 'cycle' as const }))] }
@@ -180,6 +180,7 @@
   function pick(at: LonLat, id: string | undefined) {
     if (editor.panel) editor.picked(at, id)
     else if (picks) picked = at
+    else if (entries.some((e) => e.id === id)) router.update({ entry: id })
     else if (id) router.navigate({ page: 'place', id })
   }
 

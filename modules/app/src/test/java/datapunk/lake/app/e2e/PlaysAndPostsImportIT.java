@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -116,5 +117,47 @@ final class PlaysAndPostsImportIT {
         assertTrue(Stream.of("Spring is here", "Good morning", "Two views").allMatch(entries::contains), entries);
         assertTrue(http.text("/api/shapes" + DAYS).contains("135.77"));
         assertEquals(2, http.json("/api/chats").getJsonArray("conversations").size());
+    }
+
+    @Test
+    void aPlayWithOnlyADateCountsOnThatDateInEveryZone() throws IOException {
+        lake.switchToNewAccount();
+        upload("history.csv", Takeout.file(folder.resolve("dated"), "Title,Date\nOtter Tales,1/1/24\nSeals,1/23/24\n"));
+
+        for (String zone : List.of("America/Los_Angeles", "Pacific/Auckland")) {
+            JsonObject life = http.json("/api/life?zone=" + zone).getJsonObject("life");
+            assertEquals("2024-01-01", life.getString("first"));
+            assertEquals(2, life.getJsonArray("years").getJsonObject(0).getInteger("days"));
+        }
+    }
+
+    @Test
+    void timedPlacemarksAreEntriesOfTheDayOnWhichTheyBegin() throws IOException {
+        lake.switchToNewAccount();
+        String day = "/api/entries?from=2024-01-15T08:00:00Z&to=2024-01-16T08:00:00Z&zone=America/Los_Angeles";
+        assertEquals(JsonArray.of(), http.json(day).getJsonArray("entries"));
+        String mark = "<Placemark><name>%s</name>%s<Point><coordinates>-122,37</coordinates></Point></Placemark>";
+        upload(
+                "a.kml",
+                Takeout.file(
+                        folder.resolve("kml"),
+                        "<kml><Document>"
+                                + mark.formatted("Pier", "<TimeStamp><when>2024-01-15T12:00:00Z</when></TimeStamp>")
+                                + mark.formatted("Fair", "<TimeStamp><when>2024-01-15</when></TimeStamp>")
+                                + mark.formatted(
+                                        "Site",
+                                        "<TimeSpan><begin>2024-01-02T00:00:00Z</begin><end>2024-01-20T00:00:00Z</end></TimeSpan>")
+                                + mark.formatted("Timeless", "") + "</Document></kml>"));
+        upload("a.gpx", Takeout.file(folder.resolve("gpx"), """
+                <gpx><wpt lat="37" lon="-122"><time>2024-01-15T13:00:00Z</time><name>Spring</name></wpt></gpx>"""));
+        upload(
+                "a.csv",
+                Takeout.file(folder.resolve("csv"), "name,date,latitude,longitude\nCamp,2024-01-15,37.5,-122.5\n"));
+
+        List<String> titles = http.json(day).getJsonArray("entries").stream()
+                .map(entry -> "/api/entries/" + ((JsonObject) entry).getString("id") + "?zone=America/Los_Angeles")
+                .map(address -> http.json(address).getString("title"))
+                .toList();
+        assertEquals(List.of("Camp", "Fair", "Pier", "Spring"), titles);
     }
 }

@@ -15,7 +15,11 @@ public final class EntryQuestions {
             Period.ALWAYS,
             Stream.concat(
                             ObservationKind.ENTRIES.stream(),
-                            Stream.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.FIX))
+                            Stream.of(
+                                    ObservationKind.STAY,
+                                    ObservationKind.MOVE,
+                                    ObservationKind.FIX,
+                                    ObservationKind.PLACE))
                     .collect(Collectors.toSet()));
 
     private EntryQuestions() {}

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 public final class DayTool {
     private static final Paging PAGING = new Paging(60, 200);
     private static final List<ObservationKind> KINDS = Stream.concat(
-                    Stream.of(ObservationKind.STAY, ObservationKind.MOVE), ObservationKind.ENTRIES.stream())
+                    Stream.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.PLACE),
+                    ObservationKind.ENTRIES.stream())
             .toList();
 
     /** The tool. */

@@ -54,6 +54,7 @@ final class Things {
                 all.stream().map(told -> told.entry().source()).toList());
         all.removeIf(told -> ofOthers.contains(told.entry().source()));
         removeAmbiguousCopies(all);
+        all.addAll(Placemarks.find(snapshot, period, widened(period), whereabouts, budget));
         all.addAll(Appointments.in(snapshot, period, whereabouts, budget));
         Map<Entry, List<Told>> byEntry = new HashMap<>();
         all.stream()
