@@ -6,12 +6,14 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.csv.RewindableInput;
 import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
 import datapunk.lake.formats.json.JsonOutline;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +51,12 @@ public final class FitbitJsonReader implements FormatReader {
     @Override
     public boolean readsWholeFolders() {
         return true;
+    }
+
+    /** Version 2 reads the ascent of accounts with miles as feet. */
+    @Override
+    public int version() {
+        return 2;
     }
 
     @Override
@@ -103,7 +111,18 @@ public final class FitbitJsonReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        var elements = new JsonElementReader(content.bytes(), Set.of(""), Set.of());
+        var twice = new RewindableInput(content.bytes());
+        try {
+            double ascentUnit = AscentUnit.find(twice, sink);
+            twice.rewind();
+            readElements(twice, content, ascentUnit, sink);
+        } finally {
+            twice.release();
+        }
+    }
+
+    private static void readElements(InputStream in, Content content, double ascentUnit, Sink sink) throws IOException {
+        var elements = new JsonElementReader(in, Set.of(""), Set.of());
         var times = new FitbitTimes(content, sink);
         var logs = new JsonLogs(times, sink);
         Optional<ObservationKind> counter = counter(content.name());
@@ -117,7 +136,7 @@ public final class FitbitJsonReader implements FormatReader {
             } else if (tree.firstOf("dateOfSleep", "levels").isPresent()) {
                 logs.sleep(element);
             } else if (tree.firstOf("activityName", "activityTypeId").isPresent()) {
-                logs.exercise(element);
+                logs.exercise(element, ascentUnit);
             } else if (tree.get("weight").isPresent()) {
                 weight(element, times, sink);
             } else {

@@ -88,8 +88,8 @@ final class JsonLogs {
                 .build());
     }
 
-    /** Adds a workout. */
-    void exercise(JsonElement element) {
+    /** Adds a workout whose ascent is in units of so many metres. */
+    void exercise(JsonElement element, double ascentUnit) {
         JsonTree log = element.tree();
         sink.count("exercise");
         long written = time(element, log, "startTime", sink);
@@ -107,7 +107,8 @@ final class JsonLogs {
                 Math.rint(positive(log.get("distance")) * METRES.getOrDefault(unit, Double.NaN) * 100) / 100);
         StatedValues.put(attributes, "energyKcal", positive(log.get("calories")));
         StatedValues.put(attributes, "movingSeconds", positive(log.get("activeDuration")) / 1000);
-        StatedValues.put(attributes, "ascentMeters", positive(log.get("elevationGain")));
+        StatedValues.put(
+                attributes, "ascentMeters", Math.rint(positive(log.get("elevationGain")) * ascentUnit * 1000) / 1000);
         putAll(log, Set.of("startTime", "activityName"));
         Span span = millis <= MAX_MILLIS ? Span.between(start, start + (long) millis) : Span.at(start);
         sink.record(item(

@@ -146,4 +146,23 @@ sleep_id,sleep_type,sleep_start,sleep_end,sleep_created
                 run.attributes().startsWith("{\"distanceMeters\":4988.97,\"energyKcal\":300,\"movingSeconds\":1740"),
                 run.attributes());
     }
+
+    @Test
+    void theAscentIsInFeetIfAnyWorkoutOfTheFileHasMiles() {
+        assertAscent("5.486", false, "17.998688", "Mile");
+        assertAscent("30", false, "30.0", "Kilometer");
+        assertAscent("9.144", true, "30.0", "");
+        assertAscent("9.144", true, "9.144", "Yard");
+    }
+
+    private static void assertAscent(String metres, boolean isAssumed, String written, String laterUnit) {
+        String json = """
+                [{"logId": 1, "activityName": "Walk", "startTime": "02/29/24 10:00:00", "elevationGain": %s},
+                 {"logId": 2, "activityName": "Swim", "startTime": "02/29/24 12:00:00", "distanceUnit": "%s"}]""".formatted(written, laterUnit);
+        CollectingSink sink = CollectingSink.of(new FitbitJsonReader(), json.getBytes(StandardCharsets.UTF_8));
+        String attributes = sink.items().getFirst().attributes();
+
+        assertTrue(attributes.startsWith("{\"ascentMeters\":" + metres + ","), attributes);
+        assertEquals(isAssumed, sink.assumptions.stream().anyMatch(note -> note.contains("ascent")));
+    }
 }
