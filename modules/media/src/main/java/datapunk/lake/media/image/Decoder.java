@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Runs a program on untrusted files, with limits on time and memory and without the lake's environment. */
 final class Decoder {
+    /** The file in its folder that has all that a program printed. */
+    static final String LOG = "errors";
+
     private static final long MEMORY_KIB = 1_500_000;
     private static final long CHECK_NANOS = 500_000_000;
     private static final int MAX_ERROR_BYTES = 4096;
@@ -90,7 +93,7 @@ final class Decoder {
             variables.put(word.group(1), word.group(2));
         }
         words.addAll(command.subList(program, command.size()));
-        Path log = folder.resolve("errors");
+        Path log = folder.resolve(LOG);
         var builder = new ProcessBuilder(words)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -257,15 +257,21 @@ public final class Renderer {
         return Path.of(URI.create(location.toString())).toString();
     }
 
-    private List<String> frame(Input input, Target target) {
+    private List<String> frame(Input input, Target target) throws IOException {
         List<String> command = ffmpeg(input);
         // The first step gives square pixels.
         String scale = String.format(
                 Locale.ROOT,
                 "scale=iw*sar:ih,scale='min(%1$d,iw)':'min(%1$d,ih)':force_original_aspect_ratio=decrease,setsar=1",
                 target.pixels());
+        String filters = scale;
+        if (input.type().startsWith("video/")) {
+            String description = VideoFilters.describe(
+                    command, input.folder(), probe -> run(probe, input, target, 1), MediaFaults.TIMEOUT);
+            filters = VideoFilters.build(description, scale) + VideoFilters.TO_JPEG;
+        }
         command.addAll(List.of("-map", "0:v:0", "-frames:v", "1", "-q:v", "4", "-map_metadata", "-1", "-vf"));
-        command.addAll(List.of(scale, "-f", "mjpeg", input.name() + ".jpg"));
+        command.addAll(List.of(filters, "-f", "mjpeg", input.name() + ".jpg"));
         return command;
     }
 

@@ -46,12 +46,15 @@ public record VideoConverter(Tools tools, Duration timeLimit, long maxBytes) {
         if (limit <= 0) {
             throw new IOException("No space left on device");
         }
+        VideoFilters.Runner runner = words -> Decoder.run(words, folder, timeLimit, true, abandoned);
+        String filters =
+                VideoFilters.build(VideoFilters.describe(command, folder, runner, MediaFaults.TOO_LONG), SCALE);
         command.addAll(List.of("-map", "0:v:0", "-map", "0:a:0?", "-map_metadata", "-1", "-map_chapters", "-1"));
-        command.addAll(List.of("-vf", SCALE, "-pix_fmt", "yuv420p", "-fpsmax", "30", "-ac", "2", "-ar", "48000"));
+        command.addAll(List.of("-vf", filters, "-pix_fmt", "yuv420p", "-fpsmax", "30", "-ac", "2", "-ar", "48000"));
         command.addAll(encoders(format));
         command.addAll(List.of("-threads", Integer.toString(THREADS), "-fs", Long.toString(limit)));
         command.addAll(List.of("-progress", PROGRESS, "-f", format.extension(), "converted"));
-        Decoder.Exit exit = Decoder.run(command, folder, timeLimit, true, abandoned);
+        Decoder.Exit exit = runner.run(command);
         if (!exit.succeeded()) {
             throw (exit.timedOut() ? MediaFaults.TOO_LONG : exit.fault()).exception();
         }
