@@ -1,9 +1,9 @@
 <script lang="ts">
   import Undo2 from '@lucide/svelte/icons/undo-2'
   import * as api from '../api/lake'
-  import type { Ledger } from '../api/types'
+  import type { Ledger, LedgerFile } from '../api/types'
   import { bytes, dateTime } from '../logic/format'
-  import { observationsOf } from '../logic/handover'
+  import { observationsOf, problemOf } from '../logic/handover'
   import { kindCounts, moveAlbumsToMedia, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
@@ -23,6 +23,7 @@
   let confirming = $state(false)
   let busy = $state(false)
   const files = $derived(filesWithRecords(ledger).filter((f) => !isUnreadEntry(f)))
+  const problems = $derived(files.filter(problemOf).slice(0, MANY))
   const unread = $derived(ledger.files.filter(isUnreadEntry))
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */
@@ -48,16 +49,17 @@
   const readAgain = (acceptFewer: boolean) => run(() => imports.readAgain(ledger.id, acceptFewer))
 </script>
 
-{#snippet fileRows()}
-  <ul class="rows">{#each files as f (f.path)}<FileRow id={ledger.id} file={f} name={shortPath(f.path)} onaccept={() => readAgain(true)} />{/each}</ul>
+{#snippet fileRows(list: LedgerFile[])}
+  <ul class="rows">{#each list as f (f.path)}<FileRow id={ledger.id} file={f} name={shortPath(f.path)} onaccept={() => readAgain(true)} />{/each}</ul>
 {/snippet}
 
 <div class="account">
   {#if isNamed}<h3>{importTitle(ledger)}</h3>{/if}
+  {#if files.length > MANY && problems.length}{@render fileRows(problems)}{/if}
   {#if ledger.read}<BalanceBar balance={ledger} what="{importTitle(ledger)}, {bytes(size)}" />{/if}
   {#if files.length > MANY}
-    <details><summary>{w.add.allFiles(files.length)}</summary>{@render fileRows()}</details>
-  {:else if files.length}{@render fileRows()}{/if}
+    <details><summary>{w.add.allFiles(files.length)}</summary>{@render fileRows(files)}</details>
+  {:else if files.length}{@render fileRows(files)}{/if}
   {#if unread.length}
     <details>
       <summary>{w.add.notHistory(unread.length)}</summary>

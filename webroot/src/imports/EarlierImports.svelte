@@ -2,7 +2,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
   import { importRows, type ImportRow, partsText } from '../logic/archives'
   import { date } from '../logic/format'
-  import { foundText } from '../logic/handover'
+  import { foundText, problemOf } from '../logic/handover'
   import type { FoldedImport } from '../logic/ledger'
   import { imports } from '../state/imports.svelte'
   import { w } from '../words'
@@ -21,7 +21,9 @@
   function stateOf({ archive, imports: [first, ...others], imports: together }: ImportRow): string {
     const status = first && !others.length ? w.add.status[first.ledger.status] : undefined
     if (status || archive?.missing.length) return status ?? w.add.incomplete
-    return foundText(together.flatMap((f) => f.ledger.files)) || w.add.nothingInside
+    const files = together.flatMap((f) => f.ledger.files)
+    const found = foundText(files) || w.add.nothingInside
+    return files.some(problemOf) ? w.add.withProblems(found) : found
   }
 </script>
 

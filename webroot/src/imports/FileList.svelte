@@ -36,7 +36,7 @@
           <span class="dim num">{file.state === 'reading' || file.state === 'sending' ? w.add.percent(file.share) : file.text}</span>
         {:else if upload}
           <button class="link" onclick={() => uploads.retry(upload)}>{w.tryAgain}</button>
-        {:else}
+        {:else if !file.isIntact}
           <FilePicker label={w.add.chooseAgain} look="link" />
         {/if}
         {#if upload}<button class="button plain icon tool" aria-label={w.add.leaveOut(file.name)} onclick={() => uploads.remove(upload)}><X size={18} /></button>{/if}

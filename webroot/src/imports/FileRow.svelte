@@ -2,7 +2,7 @@
   import type { ImportId, LedgerFile } from '../api/types'
   import { bytes, count, words } from '../logic/format'
   import { foundText, problemOf, sourceName } from '../logic/handover'
-  import { byCount, chosenOptions, fewerText, noteText, offersOptions } from '../logic/ledger'
+  import { byCount, chosenOptions, fewerText, findInnerProblem, noteLanguage, noteText, offersOptions } from '../logic/ledger'
   import { w } from '../words'
   import ReadOptionsForm from './ReadOptionsForm.svelte'
   import RejectList from './RejectList.svelte'
@@ -10,6 +10,8 @@
   /** One file of an import: what was found in it, what was left out, and how that compares with the file. `onaccept`: takes a newer reading that found less. */
   let { id, file, name, onaccept }: { id: ImportId; file: LedgerFile; name: string; onaccept: () => void } = $props()
   const problem = $derived(problemOf(file))
+  const inner = $derived(findInnerProblem(file))
+  const note = $derived(inner?.reason ?? file.message)
   const tables = $derived([
     { title: w.add.fileHolds, rows: byCount(file.elements), isOwn: true },
     { title: w.add.lakeFound, rows: byCount(file.observations), isOwn: false },
@@ -19,10 +21,10 @@
 <li>
   <p class="head">
     <span><b>{name}</b> <span class="dim">{bytes(file.bytes)}{file.read ? `, ${sourceName(file.format)}` : ''}</span></span>
-    <span class="dim num">{foundText([file]) || w.add.nothingInside}</span>
+    {#if !inner}<span class="dim num">{foundText([file]) || w.add.nothingInside}</span>{/if}
   </p>
   {#if problem && (file.partial || !file.message)}<p class="problem">{problem}</p>{/if}
-  {#if file.message}<p class={problem && !file.partial ? 'problem' : 'dim'} lang="en">{noteText(file.message)}</p>{/if}
+  {#if note}<p class={problem && !file.partial ? 'problem' : 'dim'} lang={noteLanguage(note)}>{noteText(note)}</p>{/if}
   {#if !file.readAgain && chosenOptions(file).length}<p class="dim">{w.add.options.used(chosenOptions(file).map(([, value]) => w.add.options.orders[value] ?? value))}</p>{/if}
   {#if offersOptions(file)}<ReadOptionsForm {id} {file} />{/if}
   {#if file.masked}<p class="dim" data-testid="masked">{w.add.masked(file.masked)}</p>{/if}

@@ -5,7 +5,7 @@
   import { archivesOf, partsText } from '../logic/archives'
   import { dayOf } from '../logic/format'
   import { foundText } from '../logic/handover'
-  import { hasAssumption, noteText } from '../logic/ledger'
+  import { hasAssumption, noteLanguage, noteText } from '../logic/ledger'
   import type { Period } from '../logic/life'
   import { yearOf } from '../logic/life'
   import FilePicker from '../parts/FilePicker.svelte'
@@ -68,7 +68,7 @@
     <FileList onlyBad />
     {#if assumed.length && !open}
       <p class="assumed dim" data-testid="assumed">
-        {#if assumed.length === 1}<span lang="en">{noteText(assumed[0]?.message ?? '')}</span>{:else}{w.add.options.assumed(assumed.length)}{/if}
+        {#if assumed.length === 1}<span lang={noteLanguage(assumed[0]?.message ?? '')}>{noteText(assumed[0]?.message ?? '')}</span>{:else}{w.add.options.assumed(assumed.length)}{/if}
         <button class="link" onclick={() => (open = true)}>{w.add.options.review}</button>
       </p>
     {/if}

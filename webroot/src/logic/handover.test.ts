@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Ledger, LedgerFile, Progress } from '../api/types'
-import { filesOf, foundText, type ImportState, missingRoom, nameOf, sentState, shareOf, sourceRows } from './handover'
+import { filesOf, foundText, type ImportState, missingRoom, nameOf, sentState, shareOf, sourceName, sourceRows } from './handover'
 
 const file = (path: string, more: Partial<LedgerFile> = {}): LedgerFile => ({
   path, format: 'gpx', status: 'done', read: 0, stored: 0, duplicate: 0, superseded: 0, rejected: 0, rejects: [], elements: {}, observations: {}, partial: false, message: null, bytes: 100,
@@ -26,6 +26,17 @@ describe('several files', () => {
       ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Try downloading it again.'], ['bad', 'The file is damaged or incomplete. The readable part was imported.'], ['in', '1 record'],
     ])
   })
+  test('an intact archive names the file in it that is cut off', () => {
+    const state = (message: string) => filesOf({ handed: [], ledger: ledger([file('a.zip', { partial: true, message })], { status: 'done' }) })[0]
+    expect(state('a.zip!/old/sms.xml: The file is truncated at byte 9.')).toMatchObject({
+      state: 'bad', isIntact: true, text: '“old/sms.xml” in this archive could not be read completely. Everything else was imported.',
+    })
+    expect(state('a.zip!/b.zip: a.zip!/b.zip!/c.gpx: Cannot read past byte 9: the file is truncated. (and 1 more) (and 2 more)')?.text).toMatch(/^“b.zip!\/c.gpx” and 3 more files/)
+    expect(state('The archive is truncated or damaged after 1 entry.')?.isIntact).toBe(false)
+  })
+  test('each is labelled with its source', () =>
+    expect(['fitbit-json', 'fit', 'sms-backup', 'meta-messages', 'google-fit-raw', 'owntracks-rec', 'google-saved-list'].map(sourceName))
+      .toEqual(['Fitbit', 'GPS tracks', 'SMS', 'Messenger or Instagram', 'Google Fit', 'OwnTracks', 'Google Maps']))
   test('they share one progress, in which reading takes longer than handing over', () => {
     const sent = { name: 'x', bytes: 100, done: 50, phase: 'sending' as const, problem: '' }
     expect(shareOf([sent], [])).toBe(0.125)

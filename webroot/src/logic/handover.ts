@@ -3,7 +3,7 @@ import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/
 import { w } from '../words'
 import { fileName } from './format'
 import { kindName } from './kinds'
-import { hasEnded, noteText, shownPath } from './ledger'
+import { findInnerProblem, hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
 
@@ -19,6 +19,8 @@ export interface FileState extends HandedFile {
   share: number
   /** What was found in it, or why it needs the person. */
   text: string
+  /** Whether the problem is that of a file inside it, so that choosing it again would not help. */
+  isIntact?: boolean
 }
 
 /** One import as far as it is known: its files, its account and its progress. */
@@ -30,16 +32,21 @@ export interface ImportState {
 
 const SOURCES: [RegExp, () => string][] = [
   [/^google.(records|semantic|timeline|settings)/, () => w.add.sources.timeline],
-  [/^(gpx|kml|tcx|fit|geojson|nmea|csv)/, () => w.add.sources.tracks],
+  [/^(gpx|kml|tcx|fit|geojson|nmea|csv)\b/, () => w.add.sources.tracks],
   [/keep/, () => w.entries.names.note], [/^netflix/, () => 'Netflix'], [/^lastfm/, () => 'Last.fm'], [/^x\b/, () => 'X'], [/^facebook/, () => 'Facebook'], [/^instagram/, () => 'Instagram'], [/^fitbit/, () => 'Fitbit'],
   [/chrome|activity|browser/, () => w.entries.names.web], [/youtube/, () => w.entries.names.watch],
   [/photo|video/, () => w.entries.names.photo], [/^(mbox|eml|mail)/, () => w.entries.names.mail], [/^ics/, () => w.entries.names.event],
+  [/^xlsx/, () => w.add.sources.workbook], [/^sound/, () => w.add.sources.audio], [/^immich/, () => 'Immich'], [/^lake-/, () => 'Datapunk Lake'],
+  [/^home-assistant/, () => feedName('homeassistant')], [/^google-saved/, () => feedName('google.places')],
 ]
+
+/** The formats whose names begin with that of their source. */
+const SOURCE_OF_FORMAT = /^(google-(access|contacts|fit|play)|samsung-health|meta|overland|owntracks|sms|strava|xmp)(?=-)/
 
 /** What people call a source, from the name of a format or a feed. */
 export function sourceName(name: string): string {
   const known = SOURCES.find(([pattern]) => pattern.test(name))
-  return liveName(name) ?? known?.[1]() ?? feedName(name.replaceAll('-', '.'))
+  return liveName(name) ?? known?.[1]() ?? feedName((SOURCE_OF_FORMAT.exec(name)?.[0] ?? name).replaceAll('-', '.'))
 }
 
 /** The file itself, of a path that may lead into an archive. */
@@ -79,9 +86,11 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
 
 /** What is wrong with a file, in a sentence without advice on formats. */
 export function problemOf(f: LedgerFile): string {
+  const inner = findInnerProblem(f)
+  if (inner) return w.add.innerProblem(inner.name, inner.more)
   if (f.partial) return w.add.cutOff
   if (f.status !== 'failed') return ''
-  return f.bytes ? w.add.unreadable(noteText(f.message ?? '').replace(/ Expected an? .*$/, '')) : w.add.empty
+  return f.bytes ? w.add.unreadable(noteText((f.message ?? '').replace(/ Expected an? .*$/, ''))) : w.add.empty
 }
 
 /** The files of an import, in the order in which they are read. */
@@ -94,11 +103,11 @@ export function filesOf(i: ImportState): FileState[] {
   let before = 0
   return [...sizes].map(([name, bytes]): FileState => {
     const parts = listed.filter((f) => outer(f.path) === name)
-    const problem = parts.map(problemOf).find((p) => p)
+    const bad = parts.find((f) => f.path === name && problemOf(f)) ?? parts.find(problemOf)
     const read = (i.progress?.bytes ?? 0) - before
     before += bytes
     if (name === now) return { name, bytes, state: 'reading', share: bytes ? Math.max(0, Math.min(1, read / bytes)) : 0, text: '' }
-    if (problem) return { name, bytes, state: 'bad', share: 1, text: problem }
+    if (bad) return { name, bytes, state: 'bad', share: 1, text: problemOf(bad), isIntact: !!findInnerProblem(bad) }
     if (parts.length || hasEnded(statusOf(i))) return { name, bytes, state: 'in', share: 1, text: foundText(parts) || w.add.nothingInside }
     return { name, bytes, state: 'waits', share: 0, text: w.add.waits }
   })

@@ -67,6 +67,7 @@ describe('imports', () => {
     const one = ledger({ files: [file('x.zip'), file('x.zip!/T/R.json')] })
     const two = ledger({ files: [file('x.zip!/T/R.json'), file('y.zip!/T/R.json')] })
     expect(['x.zip!/T/R.json', 'x.zip'].map(pathShortener(one))).toEqual(['T/R.json', 'x.zip'])
+    expect(['x.zip!/* (meta-messages)', 'x.zip!/T/*'].map(pathShortener(one))).toEqual(['Files in x.zip', 'Files in T'])
     expect(pathShortener(two)('x.zip!/T/R.json')).toBe('x.zip!/T/R.json')
   })
   test('the largest count first', () => expect(byCount({ a: 1, b: 9, c: 9 })).toEqual([['b', 9], ['c', 9], ['a', 1]]))

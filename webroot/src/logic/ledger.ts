@@ -54,11 +54,25 @@ export const shownPath = (path: string): string => path.replace(/\/\*(?: \([^/]*
 const OPTIONS = { zone: 'zone', 'date-order': 'dateOrder', encoding: 'encoding' } as const
 
 /** A reader's note without its advice for the command line. The page has a form for these options. */
-export const noteText = (message: string): string =>
+const plainNote = (message: string): string =>
   message
     .replace(/ ?Use --(?:zone|date-order|encoding)\b[^.]*\./g, '')
     .replace(/, or use --encoding auto/g, '')
     .replace(/--(zone|date-order|encoding)\b/g, (_, flag: keyof typeof OPTIONS) => `“${w.add.options.names[OPTIONS[flag]]}”`)
+
+/** A reader's note in the language of the page. */
+export const noteText = (message: string): string => w.add.note(plainNote(message))
+
+/** The `lang` of a note that was not translated. */
+export const noteLanguage = (message: string): string | undefined => (noteText(message) === plainNote(message) ? 'en' : undefined)
+
+/** The first problem inside an intact archive. Its message is `archive!/file: reason (and 2 more)`, once for each level. */
+export function findInnerProblem({ path, partial, message }: LedgerFile): { name: string; reason: string; more: number } | undefined {
+  const prefix = `${path}!/`
+  if (!partial || !message?.startsWith(prefix)) return undefined
+  const [, name, reason = '', counts = ''] = /^(.+?): ([A-Z][A-Za-z]* .*?)((?: \(and \d+ more\))*)$/s.exec(message.slice(message.lastIndexOf(prefix) + prefix.length)) ?? []
+  return name ? { name, reason, more: [...counts.matchAll(/\d+/g)].reduce((sum, [n]) => sum + Number(n), 0) } : undefined
+}
 
 /** An import, and the earlier ones whose place it has taken, newest first. */
 export interface FoldedImport {
@@ -89,7 +103,8 @@ export const isUnreadEntry = (f: LedgerFile): boolean => f.path.includes('!/') &
 /** A function that shortens paths: it removes the name of the archive if all files are in the same one. */
 export function pathShortener(l: Ledger): (path: string) => string {
   const archives = new Set(l.files.map((f) => f.path.split('!/')[0]))
-  return (path) => (archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
+  const shorten = (path: string) => (archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
+  return (path) => (shownPath(path) === path ? shorten(path) : w.add.filesWithin(shorten(shownPath(path).replace(/!?\/$/, ''))))
 }
 
 /** Names and counts, the largest count first. */

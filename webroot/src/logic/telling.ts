@@ -64,6 +64,6 @@ export function endOf(h: HandoverState, interrupted: number, years: string | und
   const rejected = h.ledgers.reduce((sum, l) => sum + l.rejected, 0)
   const isKnown = h.ledgers.every((l) => l.read === l.duplicate)
   const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : isKnown ? w.add.nothingNew : w.add.nothingLost
-  const good = h.files.length - bad
+  const good = h.files.length - bad + h.files.filter((f) => f.isIntact).length
   return { about: h.files.length > 1 && (bad || !h.archive) ? w.add.filesAreIn(good) : w.add.isIn(h.name), sign: 'ok', title: `${[found, ...(years ? [years] : [])].join(', ')}. ${loss}`.trim(), text: '' }
 }

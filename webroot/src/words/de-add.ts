@@ -1,4 +1,5 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from '../logic/format'
+import { translateNote } from './de-import-notes'
 
 const files = (n: number): string => plural(n, 'Datei', 'Dateien')
 const entries = (n: number): string => `${roughly(n)} ${n === 1 ? 'Datensatz' : 'Datensätze'}`
@@ -189,7 +190,7 @@ export const add: typeof import('./en-add').add = {
   },
 
   here: 'Bisher importiert',
-  sources: { timeline: 'Google Zeitachse', tracks: 'GPS-Tracks' },
+  sources: { timeline: 'Google Zeitachse', tracks: 'GPS-Tracks', audio: 'Audiodateien', workbook: 'Excel-Arbeitsmappe' },
   years: (from, to) => (from === to ? String(from) : `${from} bis ${to}`),
   points: (n) => `${roughly(n)} ${n === 1 ? 'Punkt' : 'Punkte'}`,
   exactPoints: (n) => plural(n, 'Punkt', 'Punkte'),
@@ -236,7 +237,11 @@ export const add: typeof import('./en-add').add = {
   moreFiles: (n) => `und ${plural(n, 'weitere Datei', 'weitere Dateien')}`,
   empty: 'Die Datei ist leer. Lade sie erneut herunter.',
   cutOff: 'Die Datei ist beschädigt oder unvollständig. Der lesbare Teil wurde importiert.',
-  unreadable: () => 'Diese Datei konnte nicht gelesen werden.',
+  innerProblem: (name, more) => `„${name}“${more ? ` und ${plural(more, 'weitere Datei', 'weitere Dateien')}` : ''} in diesem Archiv ${more ? 'konnten' : 'konnte'} nicht vollständig gelesen werden. Alles andere wurde importiert.`,
+  withProblems: (found) => `${found} (nicht alles lesbar)`,
+  filesWithin: (folder) => `Dateien in ${folder}`,
+  note: translateNote,
+  unreadable: (said) => said || 'Diese Datei konnte nicht gelesen werden.',
   nothingInside: 'keine Datensätze',
   moved: 'Der Browser kann diese Datei nicht mehr lesen. Falls sie verschoben oder geändert wurde, wähle sie erneut aus.',
   forgotten: 'Der begonnene Upload liegt nicht mehr auf dem Server. Versuche es erneut, um die Datei von vorn hochzuladen.',

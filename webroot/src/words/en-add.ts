@@ -183,7 +183,7 @@ export const add = {
   },
 
   here: 'Imported so far',
-  sources: { timeline: 'Google Timeline', tracks: 'GPS tracks' },
+  sources: { timeline: 'Google Timeline', tracks: 'GPS tracks', audio: 'Audio files', workbook: 'Excel workbook' },
   years: (from: number, to: number) => (from === to ? String(from) : `${from} to ${to}`),
   points: (n: number) => `${roughly(n)} ${n === 1 ? 'point' : 'points'}`,
   exactPoints: (n: number) => plural(n, 'point'),
@@ -233,7 +233,12 @@ export const add = {
   moreFiles: (n: number) => `and ${plural(n, 'more file')}`,
   empty: 'The file is empty. Try downloading it again.',
   cutOff: 'The file is damaged or incomplete. The readable part was imported.',
-  /** @param said what the lake says about the file, in English */
+  innerProblem: (name: string, more: number) => `“${name}”${more ? ` and ${plural(more, 'more file')}` : ''} in this archive could not be read completely. Everything else was imported.`,
+  withProblems: (found: string) => `${found} (partly unreadable)`,
+  filesWithin: (folder: string) => `Files in ${folder}`,
+  /** A note of the server in the language of the page. */
+  note: (english: string) => english,
+  /** @param said what the lake says about the file */
   unreadable: (said: string) => said || 'This file could not be read.',
   nothingInside: 'no records',
   moved: 'The browser can no longer read this file. If it was moved or changed, choose it again.',

@@ -44,3 +44,9 @@ test('what a status report says beyond the known sentences is kept as its origin
     expect(text).toMatch(/^(Der letzte|Ein Import|Die Einzelheiten)/)
   }
 })
+
+test('the notes of an import are German, and an unknown sentence is kept', () => {
+  expect(de.add.note('The file is truncated at byte 1,234. Something new. “Zeitzone” had no effect: all times in the table have a time zone.'))
+    .toBe('Die Datei ist bei Byte 1.234 abgeschnitten. Something new. „Zeitzone“ hatte keine Wirkung: Alle Zeiten der Tabelle haben eine Zeitzone.')
+  expect(de.add.note('Non-numeric values in the column "speed", such as "1,2x", were not stored.')).toContain('„1,2x“')
+})
