@@ -4,14 +4,17 @@ import datapunk.lake.formats.DocumentEnd;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the elements of certain arrays at the top level of a JSON content, one after another, and skips everything else
@@ -45,6 +48,7 @@ public final class JsonElementReader {
     private final Set<String> dropped;
     private final List<String> skippedNames = new ArrayList<>();
     private final String[] groupNames = {"", ""};
+    private @Nullable UnaryOperator<String> repair;
     private State state = State.START;
     private boolean rootIsArray;
     private boolean inInnerArray;
@@ -71,6 +75,16 @@ public final class JsonElementReader {
         this.opened = wanted.stream().flatMap(JsonElementReader::enclosing).collect(Collectors.toUnmodifiableSet());
         this.dropped = Set.copyOf(dropped);
         this.parser = new JsonTreeParser(this.dropped);
+    }
+
+    /**
+     * Parses a malformed element once more after a repair, and returns this reader. Positions stay those of the file.
+     *
+     * @param change receives and returns the bytes of the element as ISO 8859-1
+     */
+    public JsonElementReader repairWith(UnaryOperator<String> change) {
+        repair = change;
+        return this;
     }
 
     /** The names around a name with dots. */
@@ -286,7 +300,14 @@ public final class JsonElementReader {
         if (bytes.overflow()) {
             return rejected(position, "element-too-large");
         }
-        return switch (parser.parse(bytes.captured(), 0, bytes.capturedLength())) {
+        JsonTreeParser.Result result = parser.parse(bytes.captured(), 0, bytes.capturedLength());
+        if (repair != null && result instanceof JsonTreeParser.Result.Refused) {
+            byte[] repaired = repair.apply(
+                            new String(bytes.captured(), 0, bytes.capturedLength(), StandardCharsets.ISO_8859_1))
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            result = parser.parse(repaired, 0, repaired.length);
+        }
+        return switch (result) {
             case JsonTreeParser.Result.Parsed(var tree) -> new JsonElement(name, position, tree, Optional.empty(), "");
             case JsonTreeParser.Result.Refused(var reason) -> rejected(position, reason);
         };

@@ -11,6 +11,7 @@ final class Chat {
     static final List<String> FIELDS = List.of("name", "type", "id");
 
     private String name = "";
+    private String fullName = "";
     private String type = "";
     private long id;
 
@@ -25,6 +26,18 @@ final class Chat {
     /** Whether its type was read. In the order that Telegram writes, the other fields then come before the messages too. */
     boolean hasType() {
         return !type.isEmpty();
+    }
+
+    /** Whether a message may still complete its title. A chat without an ID keeps its name, which identifies it. */
+    boolean lacksFullName() {
+        return fullName.isEmpty() && id != 0 && type.equals("personal_chat");
+    }
+
+    /** A chat has only the first name of the other person, whose messages have the full name. */
+    void learnFullName(JsonTree message) {
+        if (lacksFullName() && Account.id(message.firstOf("from_id", "actor_id")) == id) {
+            fullName = message.firstOf("from", "actor").text().orElse("");
+        }
     }
 
     private boolean isPair() {
@@ -52,10 +65,11 @@ final class Chat {
         String key = id != 0
                 ? "id:" + id
                 : ItemRecord.key(type, name.isEmpty() ? first.get("id").text().orElse("") : name);
+        String title = fullName.contains(name) ? fullName : name;
         return new Conversation(
                 key,
-                name.isEmpty() && type.equals("saved_messages") ? "Saved Messages" : name,
+                name.isEmpty() && type.equals("saved_messages") ? "Saved Messages" : title,
                 number.isEmpty() ? List.of() : List.of(number),
-                isPair() ? List.of(name, number) : List.of());
+                isPair() ? List.of(title, number) : List.of());
     }
 }

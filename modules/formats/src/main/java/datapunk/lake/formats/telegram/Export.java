@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Goes through the messages of an export, and notes on the way what it says about the account and its chats. */
@@ -18,6 +19,8 @@ final class Export {
     private static final List<String> LISTS = List.of("chats.list", "left_chats.list");
     private static final String MESSAGES = "messages";
     private static final Set<String> WANTED = wanted();
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x(\\p{XDigit}{2})|\\\\)");
+    private static final Pattern UNQUOTED = Pattern.compile("(\n *\"document_id\": )([^\"\r\n]*+)(?=\r?\n)");
 
     private final Account account = new Account();
     /** By their offsets; that of a single chat is 0. */
@@ -33,6 +36,12 @@ final class Export {
         return Set.copyOf(names);
     }
 
+    /** Telegram writes control characters as {@code \x01}, and version 4.1.1 left the files of emojis unquoted. */
+    private static String repair(String json) {
+        String escaped = ESCAPE.matcher(json).replaceAll(found -> found.group(1) == null ? "$0" : "\\\\u00$1");
+        return UNQUOTED.matcher(escaped).replaceAll("$1\"$2\"");
+    }
+
     Account account() {
         return account;
     }
@@ -44,7 +53,7 @@ final class Export {
      * @return what is damaged, if anything
      */
     Optional<String> read(InputStream in, BiPredicate<Chat, JsonElement> messages) throws IOException {
-        var elements = new JsonElementReader(in, WANTED, Set.of("text_entities"));
+        var elements = new JsonElementReader(in, WANTED, Set.of("text_entities")).repairWith(Export::repair);
         Chat chat = chats.computeIfAbsent(0L, _ -> new Chat());
         for (Optional<JsonElement> next = elements.next(); next.isPresent(); next = elements.next()) {
             JsonElement element = next.get();

@@ -61,6 +61,10 @@ final class MessageText {
 
     /** A sentence for a service message. */
     static String ofAction(JsonTree message) {
+        String information = joined(message.get("information_text"));
+        if (!information.isEmpty()) {
+            return information;
+        }
         String action = message.get("action").text().orElse("");
         String actor = message.get("actor").text().orElse("");
         String members = message.get("members").items().stream()

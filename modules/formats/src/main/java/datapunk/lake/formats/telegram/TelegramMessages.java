@@ -14,7 +14,9 @@ import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the messages of one export, chat by chat. */
 final class TelegramMessages {
     private static final Feed FEED = Feed.measured("telegram");
+    private static final int MAX_WAITING_BYTES = 1 << 20;
     private static final Set<String> READ = Set.of(
             "type",
             "date",
@@ -31,6 +34,7 @@ final class TelegramMessages {
             "actor",
             "text",
             "text_entities",
+            "information_text",
             "photo",
             "photo_file_size",
             "file",
@@ -53,6 +57,7 @@ final class TelegramMessages {
     private final ChatWriter writer;
     private final ChatTimes times;
     private final TimestampParser parser = new TimestampParser();
+    private final List<JsonElement> waiting = new ArrayList<>();
     private @Nullable Chat current;
     private Conversation conversation = new Conversation("", "", List.of(), List.of());
 
@@ -64,13 +69,39 @@ final class TelegramMessages {
         this.times = new ChatTimes(content.options(), sink);
     }
 
-    void write(Chat chat, JsonElement element) {
-        JsonTree source = element.tree();
+    /** Adds a message. The first ones of a chat wait for one that names the other person. */
+    void add(Chat chat, JsonElement element) {
         if (!chat.equals(current)) {
+            flush();
             current = chat;
-            conversation = chat.conversation(account, source);
+            conversation = chat.conversation(account, element.tree());
             times.restart();
             sink.count("chats");
+        }
+        if (chat.lacksFullName()) {
+            chat.learnFullName(element.tree());
+            conversation = chat.conversation(account, element.tree());
+        }
+        waiting.add(element);
+        if (!chat.lacksFullName() || element.position() - waiting.getFirst().position() > MAX_WAITING_BYTES) {
+            flush();
+        }
+    }
+
+    /** Writes the messages that are waiting. */
+    void flush() {
+        waiting.forEach(element -> write(Objects.requireNonNull(current), element));
+        waiting.clear();
+    }
+
+    private void write(Chat chat, JsonElement element) {
+        JsonTree source = element.tree();
+        if (source.get("type").text().orElse("").equals("unsupported")
+                && !source.firstOf("date_unixtime", "date").isPresent()) {
+            sink.count("unsupported");
+            sink.assumed(
+                    "Telegram exported some messages as empty placeholders, which were left out. Update Telegram Desktop and export again to get them.");
+            return;
         }
         sink.count("messages");
         ChatMessage message = writer.message(element.position());
@@ -115,7 +146,9 @@ final class TelegramMessages {
 
     private static void addAction(JsonTree source, ChatMessage message, Direction direction, String text) {
         String action = source.get("action").text().orElse("");
-        String reason = source.get("discard_reason").text().orElse("");
+        String reason = source.get("is_missed").booleanValue().orElse(false)
+                ? "missed"
+                : source.get("discard_reason").text().orElse("");
         if (!action.equals("phone_call") && !action.equals("group_call") && !action.equals("conference_call")) {
             message.system();
             message.text(text.isEmpty() ? MessageText.ofAction(source) : text);

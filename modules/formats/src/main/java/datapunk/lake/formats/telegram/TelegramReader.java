@@ -34,6 +34,12 @@ public final class TelegramReader implements FormatReader {
                 "exports in the format HTML, text formatting, the contact list, sessions, stories and profile data");
     }
 
+    /** Version 2 reads Telegram's invalid JSON, full names, missed conference calls and custom notices. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public Set<ReadOptions.Option> options() {
         return Set.of(ReadOptions.Option.ZONE);
@@ -86,15 +92,19 @@ public final class TelegramReader implements FormatReader {
     public void read(Content content, Sink sink) throws IOException {
         var export = new Export();
         var twice = new RewindableInput(content.bytes());
+        var messages = new TelegramMessages(content, sink, export.account());
         try {
             survey(export, twice);
             twice.rewind();
-            var messages = new TelegramMessages(content, sink, export.account());
-            export.read(twice, (chat, message) -> {
-                        messages.write(chat, message);
-                        return true;
-                    })
-                    .ifPresent(sink::partial);
+            Optional<String> damage = export.read(twice, (chat, message) -> {
+                messages.add(chat, message);
+                return true;
+            });
+            messages.flush();
+            damage.ifPresent(sink::partial);
+        } catch (IOException e) {
+            messages.flush();
+            throw e;
         } finally {
             twice.release();
         }

@@ -12,6 +12,7 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
 import datapunk.lake.formats.chat.ChatFiles;
+import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
@@ -99,5 +100,53 @@ class TelegramReaderTest {
 
         assertEquals(3, sink.items().size());
         assertEquals(1, sink.partial.size());
+    }
+
+    private static CollectingSink readChat(String messages) {
+        return read("{\"name\": \"Anna\", \"type\": \"personal_chat\", \"id\": 7, \"messages\": [" + messages + "]}");
+    }
+
+    @Test
+    void theInvalidJsonThatTelegramWritesIsRead() {
+        CollectingSink sink = readChat("""
+                {"id": 1, "date_unixtime": "1615800000", "text": "ä\\x1Fb C:\\\\x41", "buttons": [{"data": "\\x00"}]},
+                {"id": 2, "date_unixtime": "1615800001", "text": [{"type": "custom_emoji", "text": "😮",
+                  "document_id": video_files/sticker (2).webm
+                }]},
+                {"id": 3, "date_unixtime": "1615800002", "text": "\\xZZ"}""");
+
+        assertEquals(List.of("ä\u001fb C:\\x41", "😮"), bodies(sink));
+        assertEquals(1, sink.reasons().size());
+    }
+
+    @Test
+    void theTitleIsTheFullNameAndChangesNoId() {
+        String own = "{\"id\": 1, \"date_unixtime\": \"1615800000\", \"from\": \"Anna Me\", \"from_id\": \"user1\"}";
+        String reply =
+                "{\"id\": 2, \"date_unixtime\": \"1615800001\", \"from\": \"Anna Berg\", \"from_id\": \"user7\"}";
+        ItemRecord unanswered = readChat(own).items().getFirst();
+        List<ItemRecord> answered = readChat(own + "," + reply).items();
+
+        assertEquals("Anna", unanswered.texts().title());
+        assertEquals(
+                List.of("Anna Berg", "Anna Berg"),
+                answered.stream().map(item -> item.texts().title()).toList());
+        assertEquals(unanswered.id(), answered.getFirst().id());
+        assertEquals(unanswered.parent(), answered.getLast().parent());
+    }
+
+    @Test
+    void missedConferenceCallsCustomNoticesAndPlaceholdersAreRecognised() {
+        CollectingSink sink = readChat("""
+                {"id": 1, "type": "service", "date_unixtime": "1615800000", "actor": "Anna", "actor_id": "user7",
+                 "action": "conference_call", "is_missed": true},
+                {"id": 2, "type": "service", "date_unixtime": "1615800001", "actor": "Anna", "actor_id": "user7",
+                 "information_text": "The chat was restored"},
+                {"id": 3, "type": "unsupported"}""");
+
+        assertEquals(List.of("missed", ""), attribute(sink, "call"));
+        assertEquals(List.of("", "The chat was restored"), bodies(sink));
+        assertEquals(List.of(), sink.reasons());
+        assertEquals(1, sink.counted("unsupported"));
     }
 }
