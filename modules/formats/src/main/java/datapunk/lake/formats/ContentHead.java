@@ -23,6 +23,7 @@ public final class ContentHead {
     private byte[] bytes;
     private boolean whole;
     private String name = "";
+    private String path = "";
     private @Nullable String text;
     private @Nullable Object finding;
 
@@ -54,6 +55,7 @@ public final class ContentHead {
 
     /** Sets the name of its file from a path, and returns this head. */
     public ContentHead named(String path) {
+        this.path = path;
         name = path.substring(path.lastIndexOf('/') + 1);
         return this;
     }
@@ -64,6 +66,11 @@ public final class ContentHead {
      */
     public String name() {
         return name;
+    }
+
+    /** The path that {@link #name} is from, or empty. */
+    public String path() {
+        return path;
     }
 
     /** A head that {@link #latin1} wrote. */

@@ -3,8 +3,10 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.schema.Schema;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -171,5 +173,20 @@ class AlbumGroupIT {
         assertStored("");
         reread(id);
         assertStored("album");
+    }
+
+    @Test
+    void aHiddenAlbumStaysHiddenWhenANewerExportHasOnlyItsTitle() throws IOException {
+        load(takeout);
+        UUID album =
+                UUID.fromString(lake.database().queryText("select id::text from item where title = 'Otter album'"));
+        var ids = JsonObject.of("ids", List.of(new ItemId(1_520_000_000_000L, album).text()));
+        MemberLake.json(200, http.post("/api/items/hide", ids));
+        Map<String, byte[]> files = Map.of("Google Photos/Otter/metadata.json", encode("{'title':'Otter album'}"));
+        load(Files.write(folder.resolve("newer.zip"), MediaLake.zip(ZipEntry.DEFLATED, files)));
+        JsonArray whileHidden = http.json("/api/photos/albums").getJsonArray("albums");
+        MemberLake.json(200, http.post("/api/items/restore", ids));
+        assertEquals(new JsonArray(), whileHidden);
+        assertEquals(1, http.json("/api/photos/albums").getJsonArray("albums").size());
     }
 }

@@ -13,6 +13,7 @@ import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.JsonTreeWriter;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Feed.Precision;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what Google Photos knows of photos, films and albums: a small JSON file for each of them. A photo is known by its
@@ -67,10 +67,10 @@ public final class PhotosReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 finds more of the files that a description belongs to. */
+    /** Version 2 finds more of the files that a description belongs to. Version 3 reads albums without a date. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -83,7 +83,9 @@ public final class PhotosReader implements FormatReader {
             return CERTAIN;
         }
         boolean album = outline.hasAny("title") && outline.hasAny("date") && outline.hasAny("description", "access");
-        return album && ALBUM_NAMES.containsAll(outline.names()) ? 70 : 0;
+        album |= outline.hasAny("title") && outline.hasAny("enrichments", "sharedAlbumComments");
+        // Since 2025, an album may have only a title, or no field at all.
+        return ALBUM_NAMES.containsAll(outline.names()) && (album || AlbumPaths.isMetadata(head.path())) ? 70 : 0;
     }
 
     @Override
@@ -124,19 +126,26 @@ public final class PhotosReader implements FormatReader {
                 .people(people)
                 .links(address.stream().toList())
                 .media(files)
-                .attributes(attributes(photo, content, Optional.of(files.getFirst())))
+                .attributes(attributes(photo, content, Optional.of(files.getFirst()))
+                        .build())
                 .build();
     }
 
     private static ItemRecord album(JsonTree album, Content content) {
         String title = album.get("title").nonBlankText().orElse(content.folder());
+        AttributesBuilder attributes = attributes(album, content, Optional.empty());
+        if (time(album.get("date")).isEmpty()) {
+            // An older export may have this album with a date.
+            var former = new FormerItem(ItemRecord.id(FEED, ItemRecord.key("album", title)), OptionalLong.empty());
+            attributes.putJson(FormerItem.ATTRIBUTE, former.json());
+        }
         return ItemRecord.of(FEED, ObservationKind.MEMORY, 0)
                 .key("album", title)
                 .at(time(album.get("date")))
                 .shape(position(album.get(PLACE)))
                 .title(title)
                 .body(album.get("description").text().orElse(""))
-                .attributes(attributes(album, content, Optional.empty()))
+                .attributes(attributes.build())
                 .build();
     }
 
@@ -154,7 +163,7 @@ public final class PhotosReader implements FormatReader {
     }
 
     /** What has no place of its own. Times lose the words that Google adds in the language of the export. */
-    private static @Nullable String attributes(JsonTree source, Content content, Optional<String> file) {
+    private static AttributesBuilder attributes(JsonTree source, Content content, Optional<String> file) {
         var attributes = new AttributesBuilder();
         file.ifPresent(name -> attributes.put("fileName", Content.alike(name)));
         if (!content.folder().isEmpty()) {
@@ -178,6 +187,6 @@ public final class PhotosReader implements FormatReader {
                 attributes.putJson(name, JsonTreeWriter.toText(value));
             }
         }
-        return attributes.build();
+        return attributes;
     }
 }

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.SampleFiles;
 import datapunk.lake.formats.TestArchives;
+import datapunk.lake.formats.chat.ChatFiles;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
@@ -17,7 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PhotosReaderTest {
     private static final FormatReader READER = new PhotosReader();
@@ -165,5 +171,30 @@ final class PhotosReaderTest {
                 List.of("a.jpg"),
                 files("a.jpg.json", "a.jpg", "a.jpg", "a.mp4", "a.mp4.json"),
                 "a film with a description is one of its own");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        t.zip!/Takeout/Google Снимки/Море/метаданни.json | {"title":"Море!"} | Море!
+        Google Photos/Untitled(2)/metadata.json | {} | Untitled(2)
+        Google フォト/海/メタデータ.json | {"title":""} | 海
+        Google Myndir/Sea/metadata(1).json | {"title":"Sea"} | Sea
+        Sea/metadata.json | {"title":"Sea","enrichments":[]} | Sea
+        site/page/metadata.json | {"title":"Sea"} |
+        Google Drive/page/metadata.json | {"title":"Sea"} |
+        Google Chat/Users/unsent.json | {} |
+        Takeout/Google Photos/user-generated-memory-titles.json | {"title":[]} |
+        Google Photos/Sea/a.jpg.json | {} |
+        """)
+    void anAlbumWithoutADateIsRecognisedByItsPath(String path, String json, @Nullable String title) {
+        var head = new ContentHead(json.getBytes(StandardCharsets.UTF_8)).named(path);
+        assertEquals(
+                Optional.ofNullable(title),
+                FormatReaders.standard()
+                        .find(head)
+                        .map(reader -> ChatFiles.read(reader, path, json, ReadOptions.NONE)
+                                .only(ObservationKind.MEMORY)
+                                .texts()
+                                .title()));
     }
 }
