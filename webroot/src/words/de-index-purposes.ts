@@ -28,6 +28,8 @@ export const purposes = {
   change_pkey: 'Liest das Änderungsprotokoll, das Caches ungültig macht.',
   chat_file_source_name: 'Findet die Dateien, auf die eine Chatnachricht verweist.',
   chat_file_source_pkey: 'Erkennt, ob ein Eintrag aus einem Chat stammt.',
+  chat_photo_time_pkey: 'Findet, wann ein Bild in einem Chat gesendet wurde.',
+  chat_photo_time_sent: 'Findet die Bilder, die an einem Tag in Chats gesendet wurden.',
   consumer_pkey: 'Findet den Stand der abgeleiteten Daten.',
   correction_pkey: 'Findet eine Korrektur.',
   data_folder_pkey: 'Findet, wo ein Datenordner beim letzten Start lag.',

@@ -6,13 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -203,5 +210,48 @@ final class ChatFilesIT {
         assertTrue(callTool(chats, "get_day", "{'date':'2021-05-03'}").contains("Quince party"));
         assertFalse(callTool(others, "get_day", "{'date':'2021-05-03'}").contains("Quince"));
         assertTrue(callTool(others, "get_statistics", "{}").contains("{\"document\":2,\"media\":6}"));
+    }
+
+    private static String uploadChat(String path, String text, String... pictures) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>(Map.of(path, text.getBytes(StandardCharsets.UTF_8)));
+        var jpeg = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(4, 3, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
+        Stream.of(pictures).forEach(name -> files.put(name, jpeg.toByteArray()));
+        return upload(Files.write(archives.folder().resolve("chat.zip"), MediaLake.zip(ZipEntry.DEFLATED, files)));
+    }
+
+    private static void assertPhotoTimes(String... expected) {
+        for (String list : List.of("entries", "photos")) {
+            assertEquals(
+                    List.of(expected),
+                    EditClient.objects(http.json("/api/" + list + "?from=2024-06-20&to=2024-06-25&zone=Europe/Berlin")
+                                    .getJsonArray(list))
+                            .filter(one -> one.getString("title", "").endsWith(".jpg"))
+                            .map(one ->
+                                    Instant.ofEpochMilli(one.getLong("start")).toString())
+                            .sorted()
+                            .toList(),
+                    list);
+        }
+    }
+
+    @Test
+    void aPictureWithoutATimeOfDayHasThatOfItsFirstMessage() throws Exception {
+        uploadChat("WhatsApp Chat with Nora.txt", """
+        23/06/2024, 18:03 - Nora: IMG-20240623-WA0000.jpg (file attached)
+        23/06/2024, 18:07 - Nora: IMG-20240622-WA0001.jpg (file attached)
+        23/06/2024, 18:09 - Nora: IMG-20240623-WA0000.jpg (file attached)
+        """, "IMG-20240623-WA0000.jpg", "IMG-20240622-WA0001.jpg");
+        String picture = "messages/inbox/dan_1/photos/11_22_33_n.jpg";
+        uploadChat("part.txt", "Another part has the messages.", picture);
+        assertPhotoTimes("2024-06-21T22:00:00Z", "2024-06-23T16:03:00Z");
+        uploadChat("messages/inbox/dan_1/message_1.json", """
+        {"participants":[{"name":"Dan"}],"messages":[{"sender_name":"Dan","timestamp_ms":1719216000000,
+         "photos":[{"uri":"%s"}]}],"title":"Dan","thread_path":"inbox/dan_1"}""".formatted(picture), picture);
+        assertPhotoTimes("2024-06-21T22:00:00Z", "2024-06-23T16:03:00Z", "2024-06-24T08:00:00Z");
+        moveToNewAccount();
+        assertPhotoTimes("2024-06-21T22:00:00Z", "2024-06-23T16:03:00Z", "2024-06-24T08:00:00Z");
+        lake.client.remove("chats", Optional.empty());
+        assertPhotoTimes("2024-06-21T22:00:00Z", "2024-06-22T22:00:00Z");
     }
 }

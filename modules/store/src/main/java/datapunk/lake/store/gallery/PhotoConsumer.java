@@ -29,14 +29,14 @@ public final class PhotoConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "photos";
 
-    static final int VERSION = 3;
+    static final int VERSION = 4;
     /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
     private static final long REACH = 2 * Fix.DAY;
     /** After more changed rows the planner gets new statistics at once. */
     private static final int MANY_ROWS = 5_000;
 
-    private final ChangedDays changedDays =
-            new ChangedDays(NAME, VERSION, List.of(ObservationKind.MEDIA, ObservationKind.MEMORY));
+    private final ChangedDays changedDays = new ChangedDays(
+            NAME, VERSION, List.of(ObservationKind.MEDIA, ObservationKind.MEMORY, ObservationKind.CHAT));
 
     private interface Update {
         void run(JdbcRows database, PhotoTable table) throws SQLException;
@@ -61,17 +61,25 @@ public final class PhotoConsumer implements ChangeConsumer {
     @Override
     public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
         NavigableSet<Integer> days = new TreeSet<>();
+        boolean hasChatChanged = false;
         for (var changed :
                 changedDays.next(connection, shard, Integer.MAX_VALUE).entrySet()) {
             if (changed.getKey().kind() == ObservationKind.MEDIA) {
                 days.addAll(changed.getValue());
+            } else if (changed.getKey().kind() == ObservationKind.CHAT) {
+                hasChatChanged = true;
             } else {
                 update(connection, shard, shown, (_, table) -> table.markAlbumsChanged());
             }
         }
+        if (hasChatChanged || !days.isEmpty()) {
+            followChats(connection, shard, hasChatChanged, days, shown);
+        }
         if (!days.isEmpty()) {
             update(connection, shard, shown, (database, table) -> new Regrouping(database, table).run(days));
         }
+        // A photo can be shown on another day than those of its items.
+        invalidateEntries(shown);
         return false;
     }
 
@@ -120,10 +128,28 @@ public final class PhotoConsumer implements ChangeConsumer {
             Locks.consumer(connection, shard, NAME);
             update(connection, shard, shown, (database, table) -> new Regrouping(database, table).runItems(items));
             // No item has changed, so nothing else invalidates the entries of these days.
-            shown.photoDays().stream()
-                    .filter(day -> day != Change.TIMELESS)
-                    .forEach(day -> shown.derived(Set.of(ObservationKind.MEDIA), day - 1, day + 1));
+            invalidateEntries(shown);
         }
+    }
+
+    private static void invalidateEntries(ChangeBuilder shown) {
+        shown.photoDays().stream()
+                .filter(day -> day != Change.TIMELESS)
+                .forEach(day -> shown.derived(Set.of(ObservationKind.MEDIA), day - 1, day + 1));
+    }
+
+    /** Gives chat files the times of their messages: all of them, or those that are stored on some days. */
+    private static void followChats(
+            Connection connection, int shard, boolean isAll, Set<Integer> days, ChangeBuilder shown)
+            throws SQLException {
+        update(connection, shard, shown, (database, table) -> {
+            List<UUID> changed = database.own("chat_times", isAll, days.toArray(Integer[]::new)).stream()
+                    .map(row -> row.getUUID(0))
+                    .toList();
+            if (!changed.isEmpty()) {
+                new Regrouping(database, table).runItems(changed);
+            }
+        });
     }
 
     private static void place(Connection connection, int shard, ChangeBuilder shown, List<Period> periods)

@@ -75,7 +75,8 @@ public final class Schema {
             "V060_albums",
             "V061_data_folders",
             "V062_hidden_places",
-            "V063_lowered_totals");
+            "V063_lowered_totals",
+            "V064_chat_photo_times");
 
     private Schema() {}
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
  * @param isDateOnly whether a photo, play or post has a date but no time of day
- * @param isRetimed whether the user has corrected the time of a photo
+ * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
@@ -120,15 +120,24 @@ record Details(
 
     /** The same for an item of a photo whose clock time the user has corrected, so that its recorded zone is void. */
     Details retimed(boolean isFirst) {
+        return retimed(isFirst, isWallClock || isFirst, false);
+    }
+
+    /** The same for a file at the time of its message. When it was taken stays unknown, so no position is inferred. */
+    Details sent(boolean isClock) {
+        return retimed(true, isClock, true);
+    }
+
+    private Details retimed(boolean isFirst, boolean isClock, boolean lacksTimeOfDay) {
         return new Details(
                 text,
                 person,
                 point,
                 numbers,
                 isPositionDeleted,
-                isWallClock || isFirst,
+                isClock,
                 hasWeakTime,
-                false,
+                lacksTimeOfDay,
                 isFirst,
                 Optional.empty(),
                 alternatives,

@@ -5,15 +5,21 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.geo.WallClock;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
-/** The user's corrections of the times and positions of photos. Each names one item of its photo. */
+/**
+ * The user's corrections of the times and positions of photos. Each names one item of its photo.
+ * A chat file without a time of day first gets the time of its message.
+ */
 final class PhotoEdits {
     /** @param clock the corrected wall-clock time in milliseconds, or else the position is corrected */
     private record Edit(int order, ItemId item, OptionalLong clock, double lon, double lat) {
@@ -23,6 +29,9 @@ final class PhotoEdits {
         }
     }
 
+    private record Sent(long time, boolean isWallClock) {}
+
+    private final Map<ItemId, Sent> sent = new HashMap<>();
     private final Map<UUID, List<Edit>> byItem = new HashMap<>();
 
     /** Reads all of an account. */
@@ -41,8 +50,27 @@ final class PhotoEdits {
         }
     }
 
+    /** Reads when the chat files among these items were sent. */
+    void loadSentTimes(RowSource source, Collection<StoredMedia> items) {
+        UUID[] ids = items.stream()
+                .map(StoredMedia::shown)
+                .filter(PhotoEdits::lacksTimeOfDay)
+                .map(told -> told.entry().id())
+                .toArray(UUID[]::new);
+        if (ids.length > 0) {
+            for (Row row : source.rows("entry_media_sent_times", (Object) ids)) {
+                sent.put(new ItemId(row.getLong(0), row.getUUID(1)), new Sent(row.getLong(2), row.getBoolean(3)));
+            }
+        }
+    }
+
+    private static boolean lacksTimeOfDay(Told told) {
+        return told.stored().isEmpty()
+                || (told.details().hasWeakTime() && told.details().isDateOnly());
+    }
+
     boolean isEmpty() {
-        return byItem.isEmpty();
+        return byItem.isEmpty() && sent.isEmpty();
     }
 
     /** The items whose photos may have been moved into a period. */
@@ -61,10 +89,19 @@ final class PhotoEdits {
                         .filter(edit -> edit.names(told)))
                 .sorted(Comparator.comparingInt(Edit::order).reversed())
                 .toList();
-        if (edits.isEmpty()) {
+        Told original = items.getFirst();
+        Optional<Sent> message = lacksTimeOfDay(original)
+                ? items.stream()
+                        .flatMap(told -> Stream.ofNullable(sent.get(told.storedId())))
+                        .min(Comparator.comparingLong(Sent::time))
+                : Optional.empty();
+        if (edits.isEmpty() && message.isEmpty()) {
             return items;
         }
         List<Told> edited = new ArrayList<>(items);
+        message.ifPresent(at -> edited.set(
+                0,
+                original.at(at.time(), at.time(), false).with(original.details().sent(at.isWallClock()))));
         edits.stream()
                 .filter(edit -> edit.clock().isEmpty())
                 .findFirst()

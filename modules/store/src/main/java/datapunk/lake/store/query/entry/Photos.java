@@ -106,7 +106,9 @@ public final class Photos {
     }
 
     private void loadRetimed() {
-        List<ItemId> items = edits.retimedInto(period);
+        List<ItemId> items = new ArrayList<>(edits.retimedInto(period));
+        source.rows("entry_media_sent", period.from(), period.to())
+                .forEach(row -> items.add(new ItemId(row.getLong(0), row.getUUID(1))));
         if (!items.isEmpty()) {
             source.rows(
                             "entry_media_parts",
@@ -173,6 +175,7 @@ public final class Photos {
             loadRelatives();
         }
         known.clear();
+        edits.loadSentTimes(source, found.values());
         List<Row> deleted = !edits.isEmpty() || found.values().stream().anyMatch(item -> item.isFrom(XMP))
                 ? source.rows("entry_deleted_periods")
                 : List.of();
