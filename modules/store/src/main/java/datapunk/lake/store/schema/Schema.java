@@ -76,7 +76,8 @@ public final class Schema {
             "V061_data_folders",
             "V062_hidden_places",
             "V063_lowered_totals",
-            "V064_chat_photo_times");
+            "V064_chat_photo_times",
+            "V065_video_thumbnails");
 
     private Schema() {}
 
