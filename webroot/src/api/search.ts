@@ -33,6 +33,7 @@ export interface Hit {
   date: string | null
   title: string
   snippet: string
+  cancelled?: boolean
   title_highlights: Span[]
   highlights: Span[]
   match: 'words' | 'meaning' | 'both' | 'filter'

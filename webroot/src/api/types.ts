@@ -326,6 +326,7 @@ export interface Entry {
   end?: number
   /** Whether it has no time of day. */
   wholeDay?: boolean
+  cancelled?: boolean
   /** Where it happened, if known: an IANA name, or an offset such as `+02:00`. */
   zone?: string
   title?: string

@@ -74,6 +74,7 @@
   function tell(e: Entry): string {
     const family = familyOf(e)
     const title = e.title || e.text || w.entries.untitled[family]
+    if (e.cancelled) return `${w.people.cancelled}: ${title}`
     if (family === 'mail' && e.person) return `${nameOf(e.person)}: ${title}`
     if (family === 'watch') return playText({ ...e, title })
     if (family === 'workout' && isWay && e.averageHeartRate) return w.entries.effort(e.averageHeartRate, e.energyKcal)

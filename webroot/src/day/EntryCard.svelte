@@ -91,7 +91,7 @@
 </script>
 
 <div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} {@attach first} data-testid="entry-card">
-  <h2>{title}</h2>
+  <h2>{entry.cancelled ? `${w.people.cancelled}: ${title}` : title}</h2>
   {#if !entry.wholeDay}<p class="dim num">{[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if night}<NightChart {night} />{/if}

@@ -70,6 +70,11 @@ final class DamageTrackingSink implements Sink {
     }
 
     @Override
+    public void noteExportTime(long millis) {
+        sink.noteExportTime(millis);
+    }
+
+    @Override
     public void assumed(String sentence) {
         sink.assumed(sentence);
     }

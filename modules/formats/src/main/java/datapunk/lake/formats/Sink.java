@@ -46,6 +46,12 @@ public interface Sink {
     default void assumed(String sentence) {}
 
     /**
+     * Reports that the content was written at this time or later. Of two versions of a record that do not say which is
+     * newer, the one from the later content is shown.
+     */
+    default void noteExportTime(long millis) {}
+
+    /**
      * Adds the edits of a lake's export, and returns when they are committed.
      *
      * @param lines JSON objects, as {@code docs/export.md} describes them

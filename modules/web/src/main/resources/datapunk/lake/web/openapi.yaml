@@ -6362,6 +6362,7 @@ components:
         kind: {$ref: '#/components/schemas/Kind'}
         start: {type: integer, format: int64, description: Unix milliseconds.}
         end: {type: integer, format: int64, description: Absent if the entry has no duration.}
+        cancelled: {type: boolean, description: Present if an appointment or task was cancelled.}
         wholeDay: {type: boolean, description: Whether this is an all-day entry.}
         zone: {type: string, description: 'The entry''s time zone, if known: an IANA name, or an offset such as `+02:00`.'}
         title: {type: string}
@@ -7900,6 +7901,7 @@ components:
         snippet: {type: string, description: 'An excerpt as plain text, or empty.'}
         title_highlights: {$ref: '#/components/schemas/Highlights'}
         highlights: {$ref: '#/components/schemas/Highlights'}
+        cancelled: {type: boolean, description: Present if an appointment or task was cancelled.}
         match: {type: string, enum: [words, meaning, both, filter]}
         person: {type: string, description: 'The first person, such as the sender.'}
         town: {type: string, description: 'Where you were at the time, or where the place is.'}

@@ -49,7 +49,8 @@ class SearchVerticleTest {
                     new SearchHit.Text("", List.of()),
                     "Maren",
                     new SearchHit.Where("Tokyo", "JP", ""),
-                    SearchHit.Match.BOTH)),
+                    SearchHit.Match.BOTH,
+                    false)),
             Optional.empty(),
             new SearchResults.Counts(
                     1, Map.of("message", 1L), Map.of(2019, 1L), List.of(LocalDate.parse("2019-04-04"))),

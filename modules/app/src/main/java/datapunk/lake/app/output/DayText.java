@@ -77,6 +77,9 @@ public final class DayText {
 
     private static String title(JsonObject entry) {
         String title = entry.getString(entry.getString("kind").equals("post") ? "text" : "title", "");
+        if (entry.containsKey("cancelled")) {
+            return "Cancelled: " + title;
+        }
         return entry.containsKey("profile") ? entry.getString("profile") + ": " + title : title;
     }
 

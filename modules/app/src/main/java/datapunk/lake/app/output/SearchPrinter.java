@@ -35,6 +35,7 @@ public final class SearchPrinter {
                     " · ",
                     result.getString("date", ""),
                     kind(result.getString("kind")),
+                    result.containsKey("cancelled") ? "cancelled" : "",
                     result.getString("person", ""),
                     join(", ", result.getString("town", ""), result.getString("country", ""))));
             highlighted(result.getString("title"), result.getJsonArray("title_highlights"));

@@ -37,7 +37,8 @@ public final class SearchApi {
     public record ReadRecord(Owner owner, Set<KindGroup> allowed, String id) implements BusMessage {}
 
     /** A record, with the fields of {@link SearchHit}. */
-    public record FoundRecord(String id, String kind, String source, Optional<Instant> time, Texts texts)
+    public record FoundRecord(
+            String id, String kind, String source, Optional<Instant> time, Texts texts, boolean isCancelled)
             implements BusMessage {}
 
     /** Requests the visits to a place, which is named as in {@link SearchRequest.Filters}. */

@@ -24,7 +24,8 @@ public record SearchHit(
         Text snippet,
         String person,
         Where where,
-        Match match) {
+        Match match,
+        boolean isCancelled) {
 
     /** Why it was found. */
     public enum Match {

@@ -294,6 +294,7 @@ public final class StoreWriteApi {
      * @param observations what its records stated, by kind
      * @param message a sentence when it is damaged or unreadable, or when its reader made assumptions
      * @param masked number of secrets that were masked
+     * @param exported when it was written, in UTC milliseconds, or 0 if it does not say
      */
     public record FileEnd(
             Ledger.Status status,
@@ -302,7 +303,8 @@ public final class StoreWriteApi {
             long bytes,
             Map<String, Long> elements,
             Map<String, Long> observations,
-            long masked) {
+            long masked,
+            long exported) {
         /** The end of a content in which nothing was masked. */
         public FileEnd(
                 Ledger.Status status,
@@ -311,7 +313,7 @@ public final class StoreWriteApi {
                 long bytes,
                 Map<String, Long> elements,
                 Map<String, Long> observations) {
-            this(status, partial, message, bytes, elements, observations, 0);
+            this(status, partial, message, bytes, elements, observations, 0, 0);
         }
 
         public FileEnd {

@@ -44,6 +44,11 @@ final class CalendarItems {
     /** Sends the item of a component. @param calendar what the calendar says of itself */
     void add(Component component, Component calendar, CalendarZones zones) {
         zones.at(place(component));
+        component
+                .first("DTSTAMP")
+                .filter(stamp -> stamp.value().endsWith("Z"))
+                .flatMap(zones::moment)
+                .ifPresent(stamp -> sink.noteExportTime(stamp.millis()));
         Optional<Property> stated = component.first("DTSTART").or(() -> component.first("DUE"));
         Optional<Moment> start = stated.flatMap(zones::moment);
         if (component.properties().isEmpty()) {
@@ -162,6 +167,10 @@ final class CalendarItems {
             Component component, Component calendar, CalendarZones zones, Optional<Moment> start) {
         var attributes = new AttributesBuilder();
         component.addTo(attributes, ELSEWHERE, Map.of());
+        if (calendar.text("METHOD").equalsIgnoreCase("CANCEL")
+                && component.first("STATUS").isEmpty()) {
+            attributes.put("STATUS", "CANCELLED");
+        }
         put(attributes, "RRULE", rules(component, "RRULE"));
         put(attributes, "EXRULE", rules(component, "EXRULE"));
         for (String name : List.of("RDATE", "EXDATE", "RECURRENCE-ID")) {

@@ -24,7 +24,7 @@ public final class CalendarReader implements FormatReader {
                 "Calendar (iCalendar)",
                 "Google Takeout, “Calendar”; Apple, Outlook, Nextcloud and most other calendars",
                 "appointments with location, attendees and recurrence rule; tasks; journal entries",
-                "free/busy information, embedded files (only their size is kept), the export time");
+                "free/busy information, embedded files (only their size is kept)");
     }
 
     @Override
@@ -32,10 +32,10 @@ public final class CalendarReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 knows the display names of Windows time zones. */
+    /** Version 2 knows the display names of Windows time zones, and version 3 the export time and cancellations. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override

@@ -51,6 +51,7 @@ final class ReorderBuffer {
                 e.bytes(),
                 e.elements(),
                 counter.addTo(e.observations()),
-                masked + e.masked());
+                masked + e.masked(),
+                e.exported());
     }
 }

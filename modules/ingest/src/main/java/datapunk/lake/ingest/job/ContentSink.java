@@ -60,6 +60,7 @@ final class ContentSink implements Sink {
     private final SecretFilter skippedSecrets;
     private final Set<String> assumptions = new LinkedHashSet<>();
     private @Nullable PositionRecord lastFix;
+    private long exported;
     private long ordinal;
     private long batchFrom;
     private long weight;
@@ -157,6 +158,11 @@ final class ContentSink implements Sink {
     }
 
     @Override
+    public void noteExportTime(long millis) {
+        exported = Math.max(exported, millis);
+    }
+
+    @Override
     public void assumed(String sentence) {
         if (assumptions.size() < MAX_ASSUMPTIONS) {
             assumptions.add(sentence);
@@ -237,7 +243,8 @@ final class ContentSink implements Sink {
                 bytes,
                 elements,
                 skippedObservations.addTo(Map.of()),
-                skippedSecrets.takeCount());
+                skippedSecrets.takeCount(),
+                exported);
     }
 
     private static long weight(SourceRecord record) {

@@ -26,4 +26,4 @@ join streams s on s.id = e.stream
 cross join lateral (
     select * from item where shard_key::bigint = $1::int and stream = e.stream and parent = e.parent and t = e.t offset 0) i
 where isfinite(e.t)
-order by e.parent, i.t desc, chat_position(i.attributes) desc, i.id desc, i.stated desc, i.payload desc
+order by e.parent, i.t desc, i.replaced_by is not null, chat_position(i.attributes) desc, i.id desc, i.stated desc, i.payload desc

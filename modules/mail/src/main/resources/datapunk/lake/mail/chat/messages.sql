@@ -7,7 +7,7 @@ with streams as (
     select k.t
     from streams s
     cross join lateral (
-        select distinct on (t, id) t from item
+        select distinct on (t, id) t from current_item
         where shard_key::bigint = $1::int and stream = s.id and parent = $2 and t > '-infinity' and t < mail_time($3)
         order by t desc, id desc
         limit $5::int + 1) k
@@ -17,7 +17,7 @@ with streams as (
     select k.t
     from streams s
     cross join lateral (
-        select distinct on (t, id) t from item
+        select distinct on (t, id) t from current_item
         where shard_key::bigint = $1::int and stream = s.id and parent = $2 and t > mail_time($3)
         order by t, id
         limit $6::int + 1) k
@@ -28,7 +28,7 @@ with streams as (
            count(*) over () as total
     from streams s
     cross join lateral (
-        select t, id, max(chat_position(attributes)) as position from item
+        select t, id, max(chat_position(attributes)) as position from current_item
         where shard_key::bigint = $1::int and stream = s.id and parent = $2
           and t between least((select min(t) from earlier), mail_time($3))
                     and greatest((select max(t) from later), mail_time($3))
@@ -47,7 +47,7 @@ from (
     from anchor a
     join keys k on k.n >= a.n - $5 and k.n < a.n + $6
     cross join lateral (
-        select t, id, t_end, geom, body, attributes from item
+        select t, id, t_end, geom, body, attributes from current_item
         where shard_key::bigint = $1::int and stream = k.stream and parent = $2 and t = k.t and id = k.id
         order by stated desc, payload desc
         limit 1) i

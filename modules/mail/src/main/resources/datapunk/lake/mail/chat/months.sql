@@ -5,7 +5,7 @@ from (
            count(*) filter (where s.kind = 'call') as calls
     from stream s
     cross join lateral (
-        select distinct on (t, id) t from item
+        select distinct on (t, id) t from current_item
         where shard_key::bigint = $1::int and stream = s.id::int and parent = $2 and t > '-infinity'
         order by t, id) k
     where s.shard_key = $1 and s.kind in ('chat', 'call')

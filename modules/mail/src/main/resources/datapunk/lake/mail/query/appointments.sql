@@ -11,7 +11,7 @@ cross join lateral (
       and exists (select from unnest(people) p where rtrim(lower(split_part(p, '<', -1)), '>') = any ($2::text[]))
 ) k
 cross join lateral item_shown($1, s.id::int, '-infinity', k.id) i
-where s.shard_key = $1 and s.kind = 'event'
+where i.replaced_by is null and s.shard_key = $1 and s.kind = 'event'
   and exists (select from unnest(i.people) p where rtrim(lower(split_part(p, '<', -1)), '>') = any ($2))
 order by i.t_start desc nulls last, i.id
 offset $3::int limit $4::int

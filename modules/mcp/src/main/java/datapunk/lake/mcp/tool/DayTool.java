@@ -181,7 +181,8 @@ public final class DayTool {
         JsonObject json = entry.getBoolean("wholeDay", false)
                 ? allDay(entry.getString("kind"), start, end)
                 : timed(entry.getString("kind"), start, end, zoneOf(entry, "zone"));
-        json.mergeIn(Results.pick(entry, "id", "title", "text", "person", "medium", "profile", "preview", "session"))
+        json.mergeIn(Results.pick(
+                        entry, "id", "title", "text", "person", "medium", "profile", "preview", "cancelled", "session"))
                 .mergeIn(WorkoutsTool.figures(entry))
                 .mergeIn(entry.getJsonObject("night", new JsonObject()));
         if (view.allows(KindGroup.PLACES) && entry.getValue("at") instanceof JsonArray position) {

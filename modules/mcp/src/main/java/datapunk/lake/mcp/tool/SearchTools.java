@@ -145,6 +145,9 @@ public final class SearchTools {
         JsonObject result = JsonObject.of("id", found.id(), "kind", found.kind(), "source", found.source());
         found.time().ifPresent(time -> result.put("time", Results.time(time, zone)));
         Results.putText(result, "title", found.texts().title());
+        if (found.isCancelled()) {
+            result.put("cancelled", true);
+        }
         putList(result, "people", found.texts().people());
         putList(result, "links", found.texts().links());
 
@@ -176,6 +179,9 @@ public final class SearchTools {
         hit.time().ifPresent(time -> result.put("time", Results.time(time, zone)));
         hit.date().ifPresent(date -> result.put("date", date.toString()));
         Results.putText(result, "title", hit.title().value());
+        if (hit.isCancelled()) {
+            result.put("cancelled", true);
+        }
         Results.putText(result, "snippet", hit.snippet().value());
         Results.putText(result, "person", hit.person());
         Results.putText(result, "town", hit.where().town());

@@ -72,7 +72,8 @@ record Hits(IndexSnapshot snapshot, Highlighter highlighter, boolean showsPlaces
                 highlighter.snippet(snippetSources(item, link)),
                 texts.people().isEmpty() ? "" : texts.people().getFirst(),
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
-                match);
+                match,
+                item.tags().isCancelled());
     }
 
     /** The texts that a snippet may come from. A chat message shows its text also if only a name matches. */

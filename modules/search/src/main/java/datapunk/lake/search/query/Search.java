@@ -103,7 +103,8 @@ public final class Search {
                 hit.kind(),
                 hit.source(),
                 hit.time(),
-                found.record().texts());
+                found.record().texts(),
+                hit.isCancelled());
     }
 
     /** The times that a place filter matches. */

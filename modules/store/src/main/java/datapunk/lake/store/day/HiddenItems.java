@@ -7,7 +7,7 @@ import java.util.Collection;
 
 /** Moves the items of one stream between {@code item} and {@code hidden_item}, as {@code removed_item} says. */
 public record HiddenItems(Connection connection, int shard, Stream stream) {
-    /** Hides what an import has written again. Costs one query while nothing in the stream is hidden. */
+    /** Hides and counts what an import has written again. Costs one query while nothing is hidden or replaced. */
     void keepHidden(Collection<Integer> days) throws SQLException {
         if (days.isEmpty()) {
             return;

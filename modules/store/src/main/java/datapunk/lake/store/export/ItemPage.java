@@ -43,7 +43,11 @@ final class ItemPage {
 
     private static List<Observation> read(
             LakeSnapshot snapshot, ExportApi.ReadRecords asked, String keys, long from, UUID after) {
-        String table = asked.versions() == ExportApi.Versions.HIDDEN ? "hidden_item" : "item";
+        String table = switch (asked.versions()) {
+            case HIDDEN -> "hidden_item";
+            case SHOWN -> "current_item";
+            default -> "item";
+        };
         String sql = Sql.of(ItemPage.class, "items")
                 .formatted(table, Sql.of(ItemPage.class, keys).formatted(table));
         var feed = Feed.measured(asked.stream().feed());

@@ -128,7 +128,7 @@ final class FeedItems {
                 row.getBoolean(8),
                 new Texts(text(row, 9), text(row, 10), texts(row, 11), texts(row, 12), List.of()),
                 text(row, 13),
-                new FeedItem.Tags(texts(row, 18), row.getBoolean(19)),
+                new FeedItem.Tags(texts(row, 18), row.getBoolean(19), row.getBoolean(21)),
                 row.getDouble(14) == null
                         ? FeedItem.NO_CELL
                         : cell((int) (row.getDouble(14) * 1e7), (int) (row.getDouble(15) * 1e7)),

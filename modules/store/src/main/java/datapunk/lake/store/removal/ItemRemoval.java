@@ -272,6 +272,10 @@ final class ItemRemoval {
                 long time = item.hasTime() ? item.time() : Long.MIN_VALUE;
                 found.addAll(Part.read(statements, "parts", shard, item.item(), time));
             }
+            for (Part part : Set.copyOf(found)) {
+                found.addAll(Part.read(
+                        statements, "replaced_parts", shard, part.stream().id(), part.id(), part.time()));
+            }
             for (Part part : found) {
                 mark(part, id, deleted);
             }

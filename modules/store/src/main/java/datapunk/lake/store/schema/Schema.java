@@ -77,6 +77,7 @@ public final class Schema {
             "V062_hidden_places",
             "V063_lowered_totals",
             "V064_chat_photo_times",
+            "V065_item_versions",
             "V065_video_thumbnails");
 
     private Schema() {}

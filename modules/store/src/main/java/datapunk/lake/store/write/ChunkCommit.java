@@ -22,6 +22,7 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.RejectedExcerpts;
+import datapunk.lake.store.deletion.VersionMarks;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
@@ -148,6 +149,8 @@ final class ChunkCommit {
             Append append = part.append();
             append.devices().forEach(devices::putIfAbsent);
             deletedItems.inheritMarks(append.observations());
+            new VersionMarks(connection, shard)
+                    .inherit(part.reading(), append.observations().items());
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
                 deletedItems.noteSkipped(part.reading(), append.observations());
@@ -303,10 +306,13 @@ final class ChunkCommit {
         long[] masked = parts.stream()
                 .mapToLong(part -> part.append().end().orElseThrow().masked())
                 .toArray();
+        long[] exported = parts.stream()
+                .mapToLong(part -> part.append().end().orElseThrow().exported())
+                .toArray();
         int[] ordinals = parts.stream().mapToInt(Part::ordinal).toArray();
         UUID id = parts.getFirst().append().id();
         var ids = statements.uuids(parts.stream().map(Part::reading).toList());
-        statements.update("reading_end", shard, id, ordinals, masked, ordinals, shard, ids);
+        statements.update("reading_end", shard, id, ordinals, masked, ordinals, exported, ordinals, shard, ids);
     }
 
     /** A status as it is written in the tables. */

@@ -113,6 +113,9 @@ final class Deletion {
                 readings.addAll(result.readings());
                 count(redacted, stream, result.items());
             }
+            if (change.builder().streams().containsKey(stream.id())) {
+                new ItemVersions(connection, shard, change.builder()).chooseAgain(stream);
+            }
         }
         for (var reading : removed.entrySet()) {
             statements.update("reading_deleted", reading.getValue(), shard, reading.getKey());

@@ -69,6 +69,7 @@ final class KindRemoval {
                 statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
                 // Of a device, these are the regions that it has entered and left.
                 removed += removal.removeKinds(journals, KindCodes.of(Set.of(ObservationKind.APP_USE)));
+                removal.chooseVersions();
             }
         }
         removed += removal.removeKinds(own, kinds);

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,7 @@ public final class ReadingRemoval {
     private final Statements statements;
     private final int shard;
     private final TransactionChange change;
+    private final Set<Stream> streams = new HashSet<>();
 
     /** Removes from one account. A journal counts as a reading. */
     public ReadingRemoval(Connection connection, int shard, TransactionChange change) {
@@ -60,6 +62,7 @@ public final class ReadingRemoval {
                             new Supports(connection, shard, portion.stream().id()))
                     .remove(portion.days(), readings);
             change.add(pending);
+            streams.add(portion.stream());
             if (portion.stream().live() && portion.stream().kind().isCounter()) {
                 statements.update(
                         "totals_forget",
@@ -69,6 +72,13 @@ public final class ReadingRemoval {
             }
         }
         return removed;
+    }
+
+    /** Brings back the versions that the removed ones had replaced. Within an import, its end does that. */
+    void chooseVersions() throws SQLException {
+        for (Stream stream : streams) {
+            new ItemVersions(connection, shard, change.builder()).chooseAgain(stream);
+        }
     }
 
     /** Some days of a stream. */

@@ -79,6 +79,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(
                 StoreWriteApi.CLOSE_IMPORT,
                 close -> threads.write(() -> writer.close(close))
+                        .compose(change -> afterPublishing(change, Done.DONE))
                         .compose(done ->
                                 bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(close.owner(), close.id()))));
         bus.answer(

@@ -187,15 +187,21 @@ public final class StoreWriter implements AutoCloseable {
         return writeConnections.read(c -> new Readings(c, asked.owner().shard()).known(asked.id()));
     }
 
-    /** Ends an import. */
-    public Done close(CloseImport close) throws SQLException {
+    /** Ends an import. @return the last change for readers, if it has replaced versions of items */
+    public Optional<Change> close(CloseImport close) throws SQLException {
         long term = claims.term(close.id());
+        Optional<Change> chosen = writeConnections.transaction(c -> {
+            var change = new TransactionChange(c, close.owner(), hint);
+            new ItemVersions(c, close.owner().shard(), change.builder()).chooseAfter(close.id());
+            return change.log();
+        });
+        Optional<Change> derived = chosen.isPresent() ? updateIndex(new UpdateIndex(close.owner(), false)) : chosen;
         writeConnections.transaction(c -> {
             new LedgerWriter(c).close(close, term);
             return Done.DONE;
         });
         claims.release(close.id());
-        return Done.DONE;
+        return derived.or(() -> chosen);
     }
 
     /**

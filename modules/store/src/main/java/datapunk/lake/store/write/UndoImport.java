@@ -37,8 +37,10 @@ final class UndoImport {
             return new Outcome(0, Optional.of(Change.everything(undo.owner(), now)));
         }
         statements.returnsRow("undo_lock_readings", shard, undo.id());
-        long removed = new ReadingRemoval(connection, shard, change).remove(readings());
+        var removal = new ReadingRemoval(connection, shard, change);
+        long removed = removal.remove(readings());
         statements.update("undo_close", shard, undo.id());
+        removal.chooseVersions();
         if (!change.builder().hasChanges()) {
             // Answers as of a date also depend on which imports are here.
             change.builder().derived(Set.of(ObservationKind.FIX), 0, 0);

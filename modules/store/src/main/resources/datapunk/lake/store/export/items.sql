@@ -31,7 +31,9 @@ select id, payload, parent, st_asewkb(geom, 'XDR') as shape,
        (extract(epoch from t_end) * 1000)::bigint as ends,
        coalesce(title, '') as title, coalesce(body, '') as body, coalesce(people, '{}') as people,
        coalesce(links, '{}') as links, coalesce(media, '{}') as media,
-       (coalesce(attributes, '{}') || coalesce(c.attribute, '{}'))::text as attributes
+       (coalesce(attributes - 'replaced by', '{}') || coalesce(c.attribute, '{}')
+        -- The letter keeps an import from masking the ID as a card number.
+        || jsonb_strip_nulls(jsonb_build_object('replaced by', 'x' || replace(replaced_by::text, '-', ''))))::text as attributes
 from ranked
 left join chat_file_attribute($1, stream, t, id) c on true
 where $6::boolean or rank = 1

@@ -3,7 +3,7 @@ select d.n, d.day, i.*
 from unnest($3::int[]) with ordinality d(day, n)
 cross join lateral (
     select distinct on (i.t, i.id) i.*
-    from item i
+    from current_item i
     where i.shard_key = $1 and i.stream = $2
       and i.t >= greatest(to_timestamp(d.day * 86400::float8), $4::timestamptz)
       and i.t < to_timestamp((d.day + 1) * 86400::float8)

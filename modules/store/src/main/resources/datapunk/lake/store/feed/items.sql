@@ -29,7 +29,8 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
                 array(select name #>> '{}' from jsonb_path_query(i.attributes, '$.labels[*].name ? (@ != null)') name)
        end,
        coalesce(i.attributes ? 'attachments', false),
-       case when s.kind = 'watch' then coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') end
+       case when s.kind = 'watch' then coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') end,
+       (s.feed = 'ics' and upper(i.attributes ->> 'STATUS') = 'CANCELLED') is true
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

@@ -30,7 +30,7 @@ cross join lateral (
     )
     select min(stream) filter (where is_first) as stream,
            (select string_agg(body, e'\n' order by is_file, body)
-            from (select body, bool_and(feed = 'media') as is_file from parts group by body) b) as body,
+            from (select body, bool_and(feed = 'media') as is_file from parts where replaced_by is null group by body) b) as body,
            array(select distinct unnest(people) from parts order by 1) as people,
            array(select distinct unnest(links) from parts order by 1) as links,
            (select string_agg(distinct label, ', ' order by label)

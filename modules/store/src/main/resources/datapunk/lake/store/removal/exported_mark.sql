@@ -1,9 +1,10 @@
 insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, removed,
-                          conversation, options, formats, content, carried, spared, context, attachments)
+                          conversation, options, formats, content, carried, spared, context, attachments, version)
 select ?, ?, ?, mail_time(?::bigint), ?, ?, ?, ?, ?::timestamptz,
        s.conversation is true, case when s.options is null then '' else mark_options(s.options) end,
-       coalesce(s.formats, '{}'), s.content, s.carried is true, coalesce(s.spared, '{}'), s.context, s.attachments is true
+       coalesce(s.formats, '{}'), s.content, s.carried is true, coalesce(s.spared, '{}'), s.context, s.attachments is true,
+       s.version
 from jsonb_to_record(?::jsonb)
      s(conversation boolean, options jsonb, formats text[], content uuid, carried boolean, spared uuid[], context jsonb,
-       attachments boolean)
+       attachments boolean, version jsonb)
 on conflict do nothing

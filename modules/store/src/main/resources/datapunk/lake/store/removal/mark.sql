@@ -1,10 +1,16 @@
 -- Marks an item once for each set of options among the readings that have it.
 -- A photo file, an XMP sidecar and an Immich asset stay the same when their time is read or set differently.
-insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context)
+insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context, version)
 select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted,
        coalesce(g.options, ''), coalesce(g.formats, '{}'), g.content,
        (select chat_context(i.shard_key, i.parent, i.t) from stored_item i
         where s.feed in ('whatsapp', 'telegram') and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
+        limit 1),
+       (select item_version(e.feed, coalesce(i.t_start, i.t), i.parent, i.attributes)
+        from editable_stream e, stored_item i
+        where e.shard_key = s.shard_key and e.id = s.id and e.changes_id
+          and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
+        order by i.replaced_by is not null
         limit 1)
 from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[])) a(id, t, entry, deleted, readings)
 join stream s on s.shard_key = ? and s.id = ?

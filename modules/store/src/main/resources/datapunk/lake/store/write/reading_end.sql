@@ -4,6 +4,7 @@ with l as materialized (
 )
 update reading r
 set masked = case when l.status = 'done' then (?::bigint[])[array_position(?::int[], l.ordinal)] end,
+    exported = to_timestamp(nullif((?::bigint[])[array_position(?::int[], l.ordinal)], 0) / 1000),
     complete = (l.status = 'done'), records = l.checkpoint, rejected = l.rejected - l.deleted - l.left_out, left_out = l.left_out,
     deleted = r.deleted + l.deleted, partial = l.partial,
     message = l.message, bytes = l.bytes, elements = l.elements, observations = l.observations,

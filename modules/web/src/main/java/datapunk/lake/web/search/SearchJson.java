@@ -61,7 +61,7 @@ final class SearchJson {
         putIfAny(json, "town", hit.where().town());
         putIfAny(json, "country", hit.where().country());
         putIfAny(json, "place_id", hit.where().placeId());
-        return json;
+        return hit.isCancelled() ? json.put("cancelled", true) : json;
     }
 
     private static JsonArray highlights(SearchHit.Text text) {

@@ -33,10 +33,10 @@ public record FeedItem(
     /** The position is unknown. */
     public static final long NO_CELL = -1;
 
-    /** The labels of an email or a note, and whether it has an attachment. */
-    public record Tags(List<String> labels, boolean hasAttachment) {
+    /** The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled. */
+    public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled) {
         /** No labels and no attachment. */
-        public static final Tags NONE = new Tags(List.of(), false);
+        public static final Tags NONE = new Tags(List.of(), false, false);
 
         public Tags {
             labels = List.copyOf(labels);

@@ -25,7 +25,7 @@ public record MarkScope(boolean isConversation, String json) {
     private static boolean isValid(String name, @Nullable Object value) {
         return switch (name) {
             case "conversation", "carried", "attachments" -> value instanceof Boolean;
-            case "options" ->
+            case "options", "version" ->
                 value instanceof JsonObject options && options.encode().length() < 300;
             case "formats" -> value instanceof JsonArray list && list.stream().allMatch(String.class::isInstance);
             case "content" -> isUuid(value);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
  * @param isDateOnly whether a photo, play or post has a date but no time of day
  * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message
+ * @param isCancelled whether an appointment or task was cancelled
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
@@ -47,6 +49,7 @@ record Details(
         boolean hasWeakTime,
         boolean isDateOnly,
         boolean isRetimed,
+        boolean isCancelled,
         Optional<ZoneId> recordedZone,
         List<Long> alternatives,
         Optional<MediaFile> file,
@@ -61,6 +64,7 @@ record Details(
             List.of("distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters");
 
     private static final List<String> SIDECARS = List.of(Photos.SIDECARS, Photos.XMP);
+    private static final Pattern CANCELLED = Pattern.compile("\"STATUS\": \"(?i:CANCELLED)\"");
     private static final int BRIEF = 300;
     private static final JsonObject NONE = new JsonObject(Map.of());
 
@@ -92,6 +96,7 @@ record Details(
                 kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
                 isAllDay || (kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly")),
                 false,
+                json != null && !kind.hasFixedTime() && CANCELLED.matcher(json).find(),
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes),
                 kind == ObservationKind.MEDIA && !SIDECARS.contains(row.getString(ItemScan.FEED))
@@ -139,6 +144,7 @@ record Details(
                 hasWeakTime,
                 lacksTimeOfDay,
                 isFirst,
+                isCancelled,
                 Optional.empty(),
                 alternatives,
                 file,
@@ -157,6 +163,7 @@ record Details(
                 hasWeakTime,
                 isDateOnly,
                 isRetimed,
+                isCancelled,
                 recordedZone,
                 alternatives,
                 file,

@@ -104,6 +104,9 @@ public final class EntriesAnswer {
         if (best.wholeDay()) {
             out.writeBooleanField("wholeDay", true);
         }
+        if (thing.stream().allMatch(told -> told.details().isCancelled())) {
+            out.writeBooleanField("cancelled", true);
+        }
         Optional<ZoneId> zone = best.wholeDay() ? Optional.empty() : zone(thing, whereabouts);
         if (zone.isPresent()) {
             out.writeStringField(

@@ -110,7 +110,18 @@ final class Things {
                 .or(() -> PhotoFiles.find(snapshot, id).flatMap(photo -> shown(snapshot, photo, viewer)))
                 .or(() -> around(snapshot, id, CONTEXT, viewer)
                         .filter(thing -> thing.stream().anyMatch(told -> isAt(told, id)))
-                        .findFirst());
+                        .findFirst())
+                .or(() -> findSuccessor(snapshot, id, viewer));
+    }
+
+    /** The thing whose newer version has another ID or time. */
+    private static Optional<List<Told>> findSuccessor(LakeSnapshot snapshot, ItemId id, ZoneId viewer) {
+        return snapshot.rows("entry_successor", id.item(), ItemScan.time(id.time())).stream()
+                .map(row -> new ItemId(ItemScan.millis(row, 1), row.getUUID(0)))
+                .flatMap(newer -> around(snapshot, newer, newer.time() == id.time() ? 0 : CONTEXT, viewer)
+                        .filter(thing -> thing.stream()
+                                .anyMatch(told -> told.entry().id().equals(newer.item()))))
+                .findFirst();
     }
 
     private static Optional<List<Told>> shown(LakeSnapshot snapshot, PhotoGroup photo, ZoneId viewer) {

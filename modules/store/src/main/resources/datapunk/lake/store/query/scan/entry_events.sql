@@ -4,7 +4,7 @@ select i.id, s.kind, s.feed, i.t_start, i.t_end, i.parent, st_asgeojson(i.geom, 
 from stream s
 cross join lateral (
     select distinct on (i.id) i.*
-    from item i
+    from current_item i
     where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity' and i.id = any ($2::uuid[])
     order by i.id, i.t_start desc nulls last, i.stated desc, i.payload desc
 ) i

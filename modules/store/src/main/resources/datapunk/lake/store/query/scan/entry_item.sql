@@ -11,5 +11,6 @@ cross join lateral (
       and i.id <> $2 and is_photo_part($2, i.id, i.attributes)
 ) i
 where s.shard_key = $1
-order by i.t desc, i.t_start desc nulls last, card_revision(i.attributes ->> 'REV') desc nulls last, i.stated desc, i.payload desc
+order by i.t desc, i.replaced_by is not null,
+         i.t_start desc nulls last, card_revision(i.attributes ->> 'REV') desc nulls last, i.stated desc, i.payload desc
 limit 1

@@ -5,7 +5,7 @@ select i.id, i.t_start, i.t_end, i.attributes ? 'allDay', i.attributes ? 'floati
 from stream s
 cross join lateral (
     select distinct on (i.id) i.id, i.t_start, i.t_end, coalesce(i.attributes, '{}') as attributes
-    from item i
+    from current_item i
     where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity'
     order by i.id, i.t_start desc nulls last, i.stated desc, i.payload desc
 ) i

@@ -6,7 +6,7 @@ cross join lateral (
     from (
         -- of several payloads under one key, the first in this order is shown
         select i.*, (lag(i.t) over w, lag(i.id) over w) is distinct from (i.t, i.id) as shown
-        from item i
+        from current_item i
         where i.shard_key = $1 and i.stream = s.id and i.t >= $2::timestamptz and i.t < $3::timestamptz
           and i.t %3$s= $6::timestamptz and (i.t, i.id) %3$s ($6::timestamptz, $7::uuid)
         window w as (order by i.t %2$s, i.id %2$s, i.stated desc, i.payload desc)
@@ -39,7 +39,7 @@ from (select i.stream, i.t, i.id
               and i.t_start < $3::timestamptz) i
       join stream s on s.shard_key = $1 and s.id = i.stream and ($5::text[] = '{}' or s.kind = any ($5::text[]))) k
 cross join lateral item_shown($1, k.stream, k.t, k.id) i
-where coalesce(i.t_start, i.t) < $3::timestamptz
+where i.replaced_by is null and coalesce(i.t_start, i.t) < $3::timestamptz
   and (coalesce(i.t_start, i.t) >= $2::timestamptz or i.t_end > $2::timestamptz)
 union all
 -- … and, for all time, those that have none.
@@ -47,7 +47,7 @@ select %1$s, '%4$s'::timestamptz
 from stream s
 cross join lateral (
     select distinct on (i.id) i.*
-    from item i
+    from current_item i
     where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity' and ($6::timestamptz is not null or i.id %3$s $7::uuid)
     order by i.id %2$s, i.t_start desc nulls last,
              case when count(*) over (partition by i.id) > 1 then card_revision(i.attributes ->> 'REV') end desc nulls last,

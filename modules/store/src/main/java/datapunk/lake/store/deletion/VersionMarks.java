@@ -1,0 +1,86 @@
+package datapunk.lake.store.deletion;
+
+import datapunk.lake.model.CleanJson;
+import datapunk.lake.model.Item;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.store.day.Stream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Keeps an item hidden or deleted when an edit has given it another ID, as renaming an appointment does. */
+public record VersionMarks(Connection connection, int shard) {
+    private static final Set<ObservationKind> KINDS = Set.of(
+            ObservationKind.EVENT,
+            ObservationKind.TASK,
+            ObservationKind.NOTE,
+            ObservationKind.POST,
+            ObservationKind.CHAT);
+
+    /** Marks those items of a reading that are versions of a marked one. Call it before they are stored. */
+    public void inherit(UUID reading, List<Item> reported) throws SQLException {
+        List<Item> items = findCandidates(
+                reported.stream().filter(item -> KINDS.contains(item.kind())).toList());
+        if (items.isEmpty()) {
+            return;
+        }
+        try (var statement = connection.prepareStatement(Sql.of(VersionMarks.class, "version_inherit"))) {
+            statement.setInt(1, shard);
+            statement.setObject(2, reading);
+            statement.setObject(3, items.stream().map(Item::id).toArray(UUID[]::new));
+            statement.setObject(
+                    4, items.stream().mapToLong(VersionMarks::findStream).toArray());
+            statement.setObject(
+                    5,
+                    items.stream()
+                            .mapToLong(item ->
+                                    DeletedItems.storedTime(item, item.span().start()))
+                            .toArray());
+            statement.setObject(
+                    6,
+                    items.stream()
+                            .mapToLong(item -> item.span().start().orElse(Long.MIN_VALUE))
+                            .toArray());
+            statement.setObject(
+                    7,
+                    items.stream().map(item -> item.parent().orElse(item.id())).toArray(UUID[]::new));
+            statement.setObject(
+                    8,
+                    items.stream().map(item -> CleanJson.of(item.attributes())).toArray(String[]::new));
+            statement.executeUpdate();
+        }
+    }
+
+    private List<Item> findCandidates(List<Item> items) throws SQLException {
+        if (items.isEmpty()) {
+            return items;
+        }
+        Set<Long> streams = new HashSet<>();
+        Set<Long> times = new HashSet<>();
+        try (var statement = connection.prepareStatement(Sql.of(VersionMarks.class, "version_marks"))) {
+            statement.setInt(1, shard);
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    if (rows.getObject(2) == null) {
+                        streams.add(rows.getLong(1));
+                    } else {
+                        times.add(rows.getLong(2));
+                    }
+                }
+            }
+        }
+        return items.stream()
+                .filter(item -> item.kind() == ObservationKind.CHAT
+                        ? times.contains(item.span().start().orElse(Long.MIN_VALUE))
+                        : !streams.isEmpty() && streams.contains(findStream(item)))
+                .toList();
+    }
+
+    private static long findStream(Item item) {
+        return Stream.of(item.feed(), item.kind()).id();
+    }
+}
