@@ -78,7 +78,7 @@ public final class Schema {
             "V063_lowered_totals",
             "V064_chat_photo_times",
             "V065_item_versions",
-            "V065_video_thumbnails");
+            "V066_video_thumbnails");
 
     private Schema() {}
 
