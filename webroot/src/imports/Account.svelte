@@ -23,7 +23,8 @@
   let confirming = $state(false)
   let busy = $state(false)
   const files = $derived(filesWithRecords(ledger).filter((f) => !isUnreadEntry(f)))
-  const problems = $derived(files.filter(problemOf).slice(0, MANY))
+  /** An archive reports the problems of its files. */
+  const problems = $derived(files.filter((f) => !f.path.includes('!/') && problemOf(f)).slice(0, MANY))
   const unread = $derived(ledger.files.filter(isUnreadEntry))
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */

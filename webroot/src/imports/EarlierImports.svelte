@@ -49,7 +49,7 @@
 <style>
   button:not(.link) {
     display: grid;
-    grid-template-columns: 34.7% minmax(0, 1fr) auto 30px;
+    grid-template-columns: 34.7% minmax(max-content, 1fr) auto 30px;
     align-items: center;
     width: 100%;
     min-height: var(--control);
@@ -63,6 +63,10 @@
   .name {
     padding: var(--s8) var(--s12) var(--s8) 0;
     overflow-wrap: anywhere;
+  }
+
+  .when {
+    padding-inline-end: var(--s12);
   }
 
   button > :global(svg) {

@@ -70,6 +70,7 @@
   p {
     flex-basis: 100%;
     padding-inline-start: 32px;
+    overflow-wrap: anywhere;
   }
 
   .in > :global(svg) {

@@ -27,7 +27,9 @@ const SENTENCES: Record<string, string> = {
   'Some text is not UTF-8 and declares no known encoding; assumed *': 'Ein Teil des Texts ist nicht in UTF-8 kodiert und nennt keine bekannte Kodierung; $1 wurde angenommen',
   'Further assumptions are not listed': 'Weitere Annahmen sind nicht aufgeführt',
 
-  // Tables
+  // Tables and tracks
+  'Title rows above the table were left out': 'Titelzeilen über der Tabelle wurden ausgelassen',
+  'Values that are not grouped by user and device were left out': 'Werte, die nicht nach Benutzer und Gerät gruppiert sind, wurden ausgelassen',
   'Assumed that X is the longitude and Y the latitude, in degrees': 'X wurde als Längengrad und Y als Breitengrad gelesen',
   'Assumed that the dates are spreadsheet serial numbers': 'Die Datumsangaben wurden als fortlaufende Zahlen einer Tabellenkalkulation gelesen',
   'Assumed that O in a longitude means west': 'Ein O im Längengrad wurde als Westen gelesen',
@@ -77,6 +79,8 @@ const SENTENCES: Record<string, string> = {
   'Likes have no time in the archive': 'Likes haben im Archiv keine Zeit',
   'Search finds them, but they are on no day': 'Die Suche findet sie, aber sie gehören zu keinem Tag',
   'The track that was playing during the export has no time yet and was left out': 'Der Titel, der während des Exports lief, hat noch keine Zeit und wurde ausgelassen',
+  'Rows without an exact uts have the time in utc_time, which has no seconds': 'Zeilen ohne genauen Wert in uts haben die Zeit aus utc_time, die keine Sekunden enthält',
+  'Offline plays without a plausible offline_timestamp have the time of their upload': 'Offline gehörte Titel ohne plausiblen offline_timestamp haben die Zeit ihres Hochladens',
   'Photos from the trash of Google Photos are stored, but not shown': 'Fotos aus dem Papierkorb von Google Fotos werden gespeichert, aber nicht angezeigt',
   'Thumbnails in the caches of other programs, such as @eaDir, were left out': 'Vorschaubilder in den Caches anderer Programme, etwa @eaDir, wurden ausgelassen',
   'If the browser was running when this file was copied, its latest visits are in a -wal file': 'Falls der Browser beim Kopieren lief, stehen die letzten Besuche in einer -wal-Datei',
