@@ -30,3 +30,12 @@ export interface ListeningRequest {
 }
 
 export const listening = (request: ListeningRequest, signal: AbortSignal) => getJson<Listening>(`/api/listening${query({ ...request })}`, signal)
+
+/** The profiles of a Netflix account, and which of their plays are shown. */
+export interface ViewingProfiles {
+  chosen: boolean
+  previews: boolean
+  profiles: { name: string; plays: number; shown: boolean }[]
+}
+
+export const listViewingProfiles = (signal: AbortSignal) => getJson<ViewingProfiles>('/api/viewing-profiles', signal)

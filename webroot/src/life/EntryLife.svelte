@@ -2,6 +2,7 @@
   import Plus from '@lucide/svelte/icons/plus'
   import { vitalSeries } from '../api/vitals'
   import RecentChats from '../chats/RecentChats.svelte'
+  import ProfileQuestion from '../listening/ProfileQuestion.svelte'
   import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
   import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
@@ -46,6 +47,7 @@
     <h1 class="large"><Rich text={w.told.title(days.length)} /></h1>
     <p class="lead dim">{w.told.text}</p>
     <p class="actions"><a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a></p>
+    <ProfileQuestion />
     <RecentPhotos />
     <RecentMail />
     {#if hasChats(lake.summary)}<RecentChats />{/if}

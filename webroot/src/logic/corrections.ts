@@ -55,6 +55,7 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
     case 'delete': return { text: say.deleted, days: on(c['start'], c['end']) }
     case 'prefer-payload': return { text: say.prefer(sourceName(String(c['source'])), w.settings.payloads[String(c['payload'])] ?? ''), days: 'at' in c ? on(c['at']) : undefined }
     case 'add-move': return { text: w.edit.listed.move(w.modeDetails[String(c['mode_detail'])] ?? w.modes[c['mode'] as Mode], Number(c['metres'])), days: on(c['start'], c['end']) }
+    case 'choose-plays': return { text: w.listening.profiles.listed(c['profiles'] as string[], c['previews'] === true) }
     case 'disable-mode': return { text: w.edit.listed.modeOff(w.modes[c['mode'] as Mode]) }
     case 'retime-photo': {
       const day = dayOf(String(c['local_time']))

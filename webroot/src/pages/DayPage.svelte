@@ -20,6 +20,7 @@
   import { DayEditor } from '../edit/editor.svelte'
   import EditPanel from '../edit/EditPanel.svelte'
   import Notes from '../edit/Notes.svelte'
+  import ProfileQuestion from '../listening/ProfileQuestion.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
   import { entriesOf, withConversations } from '../logic/entries'
   import { type DayNumber, dayOf, fullDay, isoOf } from '../logic/format'
@@ -222,6 +223,7 @@
       {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if shown && span && !editor.panel && !isLoading}
+      {#if entries.some((e) => e.profile)}<ProfileQuestion />{/if}
       <DayTools {editor} {span} {parts} />
       <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} />
     {/if}

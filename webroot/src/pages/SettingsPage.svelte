@@ -20,6 +20,7 @@
   import Immich from '../settings/Immich.svelte'
   import Look from '../settings/Look.svelte'
   import Modes from '../settings/Modes.svelte'
+  import ViewingProfiles from '../settings/ViewingProfiles.svelte'
   import RemovedItems from '../settings/RemovedItems.svelte'
   import SearchIndex from '../settings/SearchIndex.svelte'
   import Section from '../settings/Section.svelte'
@@ -114,6 +115,7 @@
         {/each}
       </Section>
       <Modes corrections={loaded?.corrections} />
+      <ViewingProfiles />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <RemovedItems />
       {#if lake.isOwner}<Immich />{/if}

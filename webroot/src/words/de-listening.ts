@@ -18,4 +18,14 @@ export const listening: typeof import('./en-listening').listening = {
   artist: 'Künstler',
   preview: 'Vorschau',
   profile: (name) => `Profil ${name}`,
+  profiles: {
+    title: 'Netflix-Profile',
+    question: 'Welches Netflix-Profil ist deins?',
+    help: 'Deine Tage zeigen nur die Wiedergaben, die du auswählst. Die Suche findet weiterhin alle.',
+    all: 'Alle',
+    previews: 'Trailer und Vorschauen',
+    saved: 'Deine Auswahl wurde gespeichert. Du kannst sie in den Einstellungen ändern.',
+    needsOne: 'Mindestens ein Profil muss eingeschaltet bleiben.',
+    listed: (names, previews) => `Angezeigte Netflix-Profile: *${names.join(', ') || 'alle'}*${previews ? ', mit Vorschauen' : ''}`,
+  },
 }

@@ -17,4 +17,14 @@ export const listening = {
   artist: 'Artist',
   preview: 'preview',
   profile: (name: string) => `profile ${name}`,
+  profiles: {
+    title: 'Netflix profiles',
+    question: 'Which Netflix profile is yours?',
+    help: 'Your days show only the plays that you choose. Search still finds all of them.',
+    all: 'All of them',
+    previews: 'Trailers and previews',
+    saved: 'Your choice was saved. You can change it in Settings.',
+    needsOne: 'At least one profile must stay on.',
+    listed: (names: string[], previews: boolean) => `Netflix profiles shown: *${names.join(', ') || 'all'}*${previews ? ', with previews' : ''}`,
+  },
 }

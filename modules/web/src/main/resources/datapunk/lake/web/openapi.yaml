@@ -2272,6 +2272,42 @@ paths:
                   sources: {type: array, items: {type: string}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/viewing-profiles:
+    get:
+      tags: [lake]
+      operationId: viewingProfiles
+      x-access: member
+      summary: List the Netflix profiles, and which of their plays are entries.
+      description: The correction `choose-plays` changes that. `/api/shapes`, search and exports have every play.
+      parameters:
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The profiles, the most used first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [chosen, previews, profiles]
+                properties:
+                  chosen: {type: boolean, description: Whether the user has made a choice.}
+                  previews: {type: boolean, description: Whether trailers and previews are shown.}
+                  profiles:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, plays, shown]
+                      properties:
+                        name: {type: string}
+                        plays: {type: integer, description: Without previews.}
+                        shown: {type: boolean}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/entry-days:
     get:
       tags: [lake]
@@ -6853,6 +6889,7 @@ components:
         - `add-move`: `start`, `end`, `mode`. `from`, `to` and `metres` are optional. An impossible move is refused with
           a code such as `move-too-fast`.
         - `exclude-points`: `points`.
+        - `choose-plays`: `profiles`, and optionally `previews`. The latest one applies.
         - `disable-mode`: a `mode` other than `walk`.
         - `set-note`: `text` and a `subject`, which is `day` with `date`, `place` with `lon` and `lat`, or `trip` with
           `first_day` and `last_day`.
@@ -6870,7 +6907,9 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays]
+        profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
+        previews: {type: boolean, default: false}
         photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
         local_time: {type: string, description: 'Such as `2020-01-02T03:04:05`: the time on a clock where the photo was taken.'}
         lon: {type: number, description: Degrees.}

@@ -19,6 +19,11 @@ public record EditClient(LakeClient lake) {
                 .getString(0);
     }
 
+    /** Lists the Netflix profiles, and which of their plays are shown. */
+    public JsonObject listProfiles() {
+        return lake.send("GET", "/api/viewing-profiles", null);
+    }
+
     /** Undoes a correction. */
     public void undo(String id) {
         lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id), null);

@@ -22,6 +22,9 @@ class ListeningPageIT extends BrowserTestCase {
     private static final String NETFLIX = """
             Profile Name,Start Time,Duration,Attributes,Title,Supplemental Video Type,Device Type,Bookmark,Latest Bookmark,Country
             Kids,2019-04-22 11:00:00,01:25:00,,Totoro,,Chrome PC,01:25:00,01:25:00,JP (Japan)
+            Ada,2019-04-23 10:00:00,00:45:00,,Dark,,Chrome PC,00:45:00,00:45:00,JP (Japan)
+            Ada,2019-04-23 11:00:00,00:00:20,,Roma,TRAILER,Chrome PC,00:00:20,00:00:20,JP (Japan)
+            Kids,2019-04-23 12:00:00,01:25:00,,Ponyo,,Chrome PC,01:25:00,01:25:00,JP (Japan)
             """;
 
     @BeforeAll
@@ -99,5 +102,19 @@ class ListeningPageIT extends BrowserTestCase {
         assertThat(artists(session)).hasText(new String[] {"Perfume", "<b>Cornelius</b>"});
         session.awaitText("11 plays, 44");
         session.checkPage("listening-search");
+    }
+
+    @Test
+    void theUserChoosesTheirNetflixProfile() {
+        BrowserSession session = open(Screen.PHONE).go("#/day/2019-04-23");
+        assertThat(session.byTestId("profile-question")).isVisible();
+        session.checkPage("profile-question");
+        session.byTestId("profile-question").getByText("Ada").click();
+        assertThat(session.page.getByTestId("entry")).hasCount(1);
+        assertThat(session.page.getByTestId("entry")).containsText("Dark");
+        assertThat(session.byTestId("profile-question")).isHidden();
+        session.go("#/settings").byTestId("show-previews").click();
+        assertThat(session.byTestId("show-previews")).isChecked();
+        session.checkPage("profile-settings");
     }
 }

@@ -160,4 +160,54 @@ final class PlaysAndPostsImportIT {
                 .toList();
         assertEquals(List.of("Camp", "Fair", "Pier", "Spring"), titles);
     }
+
+    private static List<Object> listValues(String path, String list, String field) {
+        return http.json(path).getJsonArray(list).stream()
+                .map(row -> ((JsonObject) row).getValue(field))
+                .toList();
+    }
+
+    @Test
+    void stepsOfRedirectsAreStoredButAreNoVisits() {
+        lake.switchToNewAccount();
+        upload("History", Path.of("src/test/resources/browser-redirects-chrome.sqlite"));
+        upload("places.sqlite", Path.of("src/test/resources/browser-redirects-firefox.sqlite"));
+
+        assertEquals(
+                List.of("Train times", "Weather today", "Town library", "Bakery"),
+                listValues("/api/entries?from=2024-10-13&to=2024-10-14", "entries", "title"));
+        assertEquals(List.of(4), listValues("/api/entry-days", "days", "count"));
+        assertEquals(List.of(4), listValues("/api/entry-days?zone=Europe/Berlin", "days", "count"));
+        assertEquals(12, http.json("/api/shapes").getJsonArray("features").size());
+    }
+
+    @Test
+    void previewsAndOtherProfilesAreLeftOutUntilTheyAreChosen() throws IOException {
+        lake.switchToNewAccount();
+        upload("ViewingActivity.csv", Takeout.file(folder.resolve("profiles"), """
+    Profile Name,Start Time,Duration,Title,Supplemental Video Type,Device Type
+    Ada,2023-04-02 10:00:00,00:45:00,Dark,,TV
+    Ada,2023-04-03 10:00:00,00:00:20,Roma,TRAILER,TV
+    Kids,2023-04-04 10:00:00,01:25:00,Ponyo,,TV
+    """));
+        assertEquals(List.of("Dark", "Ponyo"), listValues("/api/entries" + DAYS, "entries", "title"));
+        Object ponyo = listValues("/api/entries" + DAYS, "entries", "id").getLast();
+
+        JsonObject choice = JsonObject.of("kind", "choose-plays", "profiles", "Ada", "previews", true);
+        assertEquals(
+                400,
+                http.post("/api/corrections", JsonObject.of("corrections", List.of(choice)))
+                        .statusCode());
+        assertEquals(
+                201,
+                http.post(
+                                "/api/corrections",
+                                JsonObject.of("corrections", List.of(choice.put("profiles", List.of("Ada")))))
+                        .statusCode());
+
+        assertEquals(List.of("Dark", "Roma"), listValues("/api/entries" + DAYS, "entries", "title"));
+        assertEquals(List.of("2023-04-03", "2023-04-02"), listValues("/api/entry-days", "days", "day"));
+        assertEquals(List.of(true, false), listValues("/api/viewing-profiles", "profiles", "shown"));
+        assertEquals("Ponyo", http.json("/api/entries/" + ponyo).getString("title"));
+    }
 }

@@ -142,6 +142,9 @@ final class Life {
         life.add("WhatsApp Chat with Holm {word}.txt", "20/04/2019, 09:15 - Holm: A walk with {word}\n");
         life.add("StreamingHistory0.json", """
                 [{"endTime": "2019-04-05 18:00", "artistName": "{word}", "trackName": "Tune", "msPlayed": 90000}]""");
+        life.add(
+                "ViewingActivity.csv",
+                "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         life.add("apple_health_export/export.xml", HEALTH);
         life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);

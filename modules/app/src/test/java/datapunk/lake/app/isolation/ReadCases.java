@@ -32,6 +32,7 @@ final class ReadCases {
             GET /api/shapes | {word}
             GET /api/entries?from=2019-04-01T00:00:00Z&to=2019-04-05T00:00:00Z | {word}
             GET /api/entries/{mail} | {word}
+            GET /api/viewing-profiles | {word}
             GET /api/entry-days | {year}-05-05
             GET /api/listening | {word}
             GET /api/listening?place={town} | {word}

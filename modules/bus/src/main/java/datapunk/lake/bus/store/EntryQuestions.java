@@ -65,6 +65,19 @@ public final class EntryQuestions {
         }
     }
 
+    /** The profiles of a Netflix account, and which of their plays are shown. */
+    public record ViewingProfiles(Owner owner) implements Question {
+        @Override
+        public Scope scope() {
+            return Scope.of(Period.ALWAYS, Set.of(ObservationKind.WATCH));
+        }
+
+        @Override
+        public String words() {
+            return "viewing profiles";
+        }
+    }
+
     /**
      * The top artists, tracks and shows.
      *

@@ -46,6 +46,12 @@ public final class BrowserHistoryReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 keeps which pages Firefox hides. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     /** The name decides only for a log, which has no schema, and where the schema is far into the file. */
     @Override
     public int certainty(ContentHead head) {

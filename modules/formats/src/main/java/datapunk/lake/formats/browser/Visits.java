@@ -42,6 +42,9 @@ final class Visits {
         if (own.contains("title") || database.columns(browser.pages).contains("title")) {
             columns.append(own.contains("title") ? ", t" : ", p").append(".title as \"" + TITLE + "\"");
         }
+        if (browser == Browser.FIREFOX && database.columns(browser.pages).contains("hidden")) {
+            columns.append(", nullif(p.hidden, 0) as hidden");
+        }
         own.stream()
                 .filter(name ->
                         PLAIN_NAME.matcher(name).matches() && !name.equals("title") && !name.equals(browser.page))

@@ -97,6 +97,9 @@ public sealed interface Correction {
     /** The user never travels by this mode, so it is never inferred. @param mode such as {@code ferry} */
     record DisableMode(String mode) implements Correction {}
 
+    /** Which Netflix plays are the user's own activity. The latest choice applies. @param profiles none for all */
+    record ChoosePlays(List<String> profiles, boolean previews) implements Correction {}
+
     /** Sets the text of a note. The newest one for a subject counts, and an empty text deletes the note. */
     record SetNote(NoteSubject subject, String text) implements Correction {}
 

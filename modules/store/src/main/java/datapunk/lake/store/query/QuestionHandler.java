@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.geofence.VisitHistory;
+import datapunk.lake.store.query.entry.BackgroundItems;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
@@ -47,6 +48,7 @@ public final class QuestionHandler {
             entry(EntryQuestions.Entries.class, EntriesAnswer::of),
             entry(EntryQuestions.Entry.class, EntryAnswer::of),
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
+            entry(EntryQuestions.ViewingProfiles.class, (snapshot, _) -> BackgroundItems.listProfiles(snapshot)),
             entry(EntryQuestions.Listening.class, ListeningAnswer::of),
             entry(GalleryQuestions.Page.class, GalleryAnswers::page),
             entry(GalleryQuestions.Days.class, GalleryAnswers::days),

@@ -78,7 +78,8 @@ public final class Schema {
             "V063_lowered_totals",
             "V064_chat_photo_times",
             "V065_item_versions",
-            "V066_video_thumbnails");
+            "V066_video_thumbnails",
+            "V067_background_items");
 
     private Schema() {}
 

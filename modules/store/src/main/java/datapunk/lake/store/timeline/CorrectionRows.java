@@ -7,6 +7,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
@@ -160,8 +161,13 @@ final class CorrectionRows {
 
     private static List<Long> times(Correction correction) {
         return switch (correction) {
-            case NamePlace _, CarryDevice _, PreferPayload _, DisableMode _, SetNote _, Correction.PhotoEdit _ ->
-                List.of();
+            case NamePlace _,
+                    CarryDevice _,
+                    PreferPayload _,
+                    DisableMode _,
+                    ChoosePlays _,
+                    SetNote _,
+                    Correction.PhotoEdit _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());
             case MoveStay stay -> times(stay.at(), stay.within());

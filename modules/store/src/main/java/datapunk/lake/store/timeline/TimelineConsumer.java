@@ -3,6 +3,7 @@ package datapunk.lake.store.timeline;
 import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
@@ -131,10 +132,15 @@ public final class TimelineConsumer implements ChangeConsumer {
     public void follow(Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown)
             throws SQLException {
         if (!corrections.stream()
-                .allMatch(one -> one instanceof Correction.SetNote || one instanceof Correction.PhotoEdit)) {
+                .allMatch(one -> one instanceof Correction.SetNote
+                        || one instanceof ChoosePlays
+                        || one instanceof Correction.PhotoEdit)) {
             new StoredLife(connection, shard, shown).follow(corrections);
         }
         shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
+        if (corrections.stream().anyMatch(ChoosePlays.class::isInstance)) {
+            shown.derived(Set.of(ObservationKind.WATCH), TimelineRows.FIRST_DAY, TimelineRows.LAST_DAY);
+        }
         if (corrections.stream().anyMatch(PreferPayload.class::isInstance)) {
             shown.derived(Set.of(ObservationKind.FIX), TimelineRows.FIRST_DAY, TimelineRows.LAST_DAY);
         }

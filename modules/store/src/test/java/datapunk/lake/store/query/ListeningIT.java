@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
@@ -11,6 +12,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -88,6 +90,7 @@ class ListeningIT {
                 exact.parent(),
                 0));
         lake = new KnownLake();
+        lake.writer.correct(new StoreApi.Correct(OWNER, List.of(new ChoosePlays(List.of(), true))));
         for (List<Item> feed :
                 ITEMS.stream().collect(Collectors.groupingBy(Item::feed)).values()) {
             lake.load(OWNER, feed.getFirst().feed().name(), List.of(), feed);

@@ -3,6 +3,7 @@ package datapunk.lake.timeline.correct;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
@@ -86,7 +87,14 @@ public final class Corrector {
             }
             case Delete(long start, long end) -> clear(start, end, REST_OF_DELETED);
             case AddMove move -> clear(move.start(), move.end(), REST);
-            case NamePlace _, CarryDevice _, SetMode _, PreferPayload _, DisableMode _, SetNote _, ExcludePoints _ -> {}
+            case NamePlace _,
+                    CarryDevice _,
+                    SetMode _,
+                    PreferPayload _,
+                    DisableMode _,
+                    ChoosePlays _,
+                    SetNote _,
+                    ExcludePoints _ -> {}
             case Correction.PhotoEdit _ -> {}
         }
     }

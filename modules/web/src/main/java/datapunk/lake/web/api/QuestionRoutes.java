@@ -40,6 +40,7 @@ public final class QuestionRoutes {
             new Route("/api/shapes", QuestionRoutes::shapes),
             new Route("/api/entries", QuestionRoutes::entries),
             new Route("/api/entries/:id", QuestionRoutes::entry),
+            new Route("/api/viewing-profiles", (owner, _) -> new EntryQuestions.ViewingProfiles(owner)),
             new Route("/api/entry-days", (owner, params) -> new EntryQuestions.EntryDays(owner, params.zone())),
             new Route("/api/histogram", QuestionRoutes::histogram),
             new Route("/api/devices", (owner, params) -> new Question.Devices(owner)),

@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.correction;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.Position;
@@ -27,6 +28,7 @@ final class CorrectionFields {
 
     private static final Set<String> MODES = Set.of("walk", "run", "cycle", "car", "bus", "train", "ferry", "plane");
     private static final Set<String> PAYLOADS = Set.of("most-complete", "most-accurate", "newest-export");
+    private static final int MOST_PROFILES = 100;
     private static final int LONGEST_NAME = 200;
     private static final int WIDEST_RADIUS = 1000;
     private static final int LONGEST_NOTE = 10_000;
@@ -55,6 +57,17 @@ final class CorrectionFields {
                 Optional.of(new Span(time(span, "start"), time(span, "end")));
             default -> throw malformed("within must be an object with a start and an end that enclose at.");
         };
+    }
+
+    static ChoosePlays readPlayChoice(JsonObject json) {
+        if (json.getValue("profiles") instanceof JsonArray names
+                && names.size() <= MOST_PROFILES
+                && names.stream().allMatch(one -> one instanceof String name && isName(name))
+                && json.getValue("previews", false) instanceof Boolean previews) {
+            return new ChoosePlays(names.stream().map(String.class::cast).toList(), previews);
+        }
+        throw malformed(
+                "profiles must be a list of up to " + MOST_PROFILES + " names, and previews must be true or false.");
     }
 
     static int radius(JsonObject json) {

@@ -22,6 +22,7 @@ import static datapunk.lake.bus.store.correction.CorrectionFields.within;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
@@ -85,6 +86,8 @@ public final class CorrectionJson {
             case Delete(long start, long end) ->
                 kind("delete").put("start", text(start)).put("end", text(end));
             case SetMode set -> of(set);
+            case ChoosePlays(List<String> profiles, boolean previews) ->
+                kind("choose-plays").put("profiles", new JsonArray(profiles)).put("previews", previews);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
@@ -215,6 +218,7 @@ public final class CorrectionJson {
                 yield new Delete(time(json, "start"), time(json, "end"));
             }
             case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json), modeDetail(json));
+            case "choose-plays" -> CorrectionFields.readPlayChoice(json);
             case "disable-mode" -> disableMode(json);
             case "set-note" -> new SetNote(subject(json), note(json));
             case "retime-photo" -> new RetimePhoto(CorrectionFields.photo(json), CorrectionFields.localTime(json));
@@ -225,7 +229,7 @@ public final class CorrectionJson {
             default ->
                 throw malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
                         + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
-                        + " retime-photo, move-photo, prefer-payload or delete.");
+                        + " retime-photo, move-photo, choose-plays, prefer-payload or delete.");
         };
     }
 

@@ -8,6 +8,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
+import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
@@ -50,6 +51,7 @@ class CorrectionJsonTest {
                 new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9)), Optional.of("")),
                 new Delete(5, 9),
                 new DisableMode("ferry"),
+                new ChoosePlays(List.of("Ada"), true),
                 new Correction.RetimePhoto("A".repeat(32), LocalDateTime.of(1955, 1, 2, 3, 4)),
                 new Correction.MovePhoto("A".repeat(32), 1, 2),
                 new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),

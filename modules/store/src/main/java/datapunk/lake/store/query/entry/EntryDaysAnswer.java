@@ -47,6 +47,10 @@ public final class EntryDaysAnswer {
                         Long::sum);
             }
         }
+        for (Row row : snapshot.rows("entry_background_quarters")) {
+            days.merge(LocalDate.ofInstant(Instant.ofEpochSecond(row.getLong(0)), zone), -row.getLong(1), Long::sum);
+        }
+        days.values().removeIf(count -> count <= 0);
         boolean isDerived = GalleryScan.isCurrent(snapshot);
         if (isDerived) {
             for (Row row : new GalleryScan(snapshot, PhotoFilter.all(question.zone())).viewerDays()) {

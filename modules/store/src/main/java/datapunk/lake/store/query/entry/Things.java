@@ -50,6 +50,7 @@ final class Things {
     /** The things that overlap a period in the order of their start, each with the most telling statement first. */
     static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryMemory budget) {
         List<Told> all = items(snapshot, period, whereabouts, budget);
+        BackgroundItems.remove(snapshot, all);
         Set<String> ofOthers = snapshot.ofOthers(
                 all.stream().map(told -> told.entry().source()).toList());
         all.removeIf(told -> ofOthers.contains(told.entry().source()));
@@ -111,7 +112,8 @@ final class Things {
                 .or(() -> around(snapshot, id, CONTEXT, viewer)
                         .filter(thing -> thing.stream().anyMatch(told -> isAt(told, id)))
                         .findFirst())
-                .or(() -> findSuccessor(snapshot, id, viewer));
+                .or(() -> findSuccessor(snapshot, id, viewer))
+                .or(() -> BackgroundItems.find(snapshot, id));
     }
 
     /** The thing whose newer version has another ID or time. */

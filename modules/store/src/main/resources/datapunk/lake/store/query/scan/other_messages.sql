@@ -7,7 +7,12 @@ from stream s
 cross join unnest($2::bigint[], $3::bigint[]) g(first, beyond)
 join item_day d on d.shard_key = $1 and d.stream = s.id and d.day >= g.first / 86400000 and d.day < g.beyond / 86400000
 cross join lateral (select min(i.t) as first, max(i.t) as last from item i
-                    where i.shard_key = $1 and i.stream = s.id and i.t between day_first(d.day) and day_last(d.day)) b
+                    where i.shard_key = $1 and i.stream = s.id and i.t between day_first(d.day) and day_last(d.day)
+                      and s.feed <> 'netflix'
+                    union all
+                    select min(i.t), max(i.t) from item i
+                    where s.feed = 'netflix' and i.shard_key = $1 and i.stream = s.id and i.t between day_first(d.day) and day_last(d.day)
+                      and not is_background(s.feed, i.attributes, (select play_choice($1)))) b
 cross join lateral (values (b.first), (nullif(b.last, b.first))) e(t)
 where s.shard_key = $1 and d.keys > 0 and e.t is not null
   and (s.kind in ('message', 'chat', 'call', 'post') or (s.kind = 'watch' and s.feed <> 'google.activity'))
