@@ -13,7 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,15 +71,10 @@ public final class OwnTracksJsonReader implements FormatReader {
                 || !head.text().contains("\"tst\"")) {
             return false;
         }
-        try {
-            return new JsonElementReader(head.stream(), Set.of(JsonElementReader.GROUPED), Set.of())
-                    .next()
-                    .flatMap(first -> first.tree().get("_type").text())
-                    .filter("location"::equals)
-                    .isPresent();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Set<String> types = new HashSet<>();
+        new JsonElementReader(head.stream(), Set.of(JsonElementReader.GROUPED), Set.of())
+                .survey(element -> element.tree().get("_type").text().ifPresent(types::add));
+        return types.contains("location");
     }
 
     private static int certainty(JsonOutline messages) {

@@ -201,4 +201,11 @@ final class OwnTracksReaderTest {
         assertEquals(List.of(), sink.reasons());
         assertEquals(List.of(), sink.partial);
     }
+
+    @Test
+    void aDamagedFirstRecordDoesNotPreventAGroupedExport() {
+        CollectingSink sink = json("{'sam':{'phone':[{'lat':NaN}," + LOCATION + "]}}");
+        assertEquals(1, sink.positions().size());
+        assertEquals(1, sink.rejects.size());
+    }
 }
