@@ -24,7 +24,7 @@ export const listening: typeof import('./en-listening').listening = {
     help: 'Deine Tage zeigen nur die Wiedergaben, die du auswählst. Die Suche findet weiterhin alle.',
     all: 'Alle',
     previews: 'Trailer und Vorschauen',
-    saved: 'Deine Auswahl wurde gespeichert. Du kannst sie in den Einstellungen ändern.',
+    saved: 'Deine Auswahl wurde gespeichert.',
     needsOne: 'Mindestens ein Profil muss eingeschaltet bleiben.',
     listed: (names, previews) => `Angezeigte Netflix-Profile: *${names.join(', ') || 'alle'}*${previews ? ', mit Vorschauen' : ''}`,
   },

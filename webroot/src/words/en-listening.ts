@@ -23,7 +23,7 @@ export const listening = {
     help: 'Your days show only the plays that you choose. Search still finds all of them.',
     all: 'All of them',
     previews: 'Trailers and previews',
-    saved: 'Your choice was saved. You can change it in Settings.',
+    saved: 'Your choice was saved.',
     needsOne: 'At least one profile must stay on.',
     listed: (names: string[], previews: boolean) => `Netflix profiles shown: *${names.join(', ') || 'all'}*${previews ? ', with previews' : ''}`,
   },

@@ -208,8 +208,14 @@ class NewerExportsIT {
     void differentAppointmentsWithOneUidAllStay() throws IOException {
         load(writeCalendar("g 20230201T10 Paper SEQUENCE:1", "g 20230202T10 Glass SEQUENCE:2", "h 20230203T10 Ferry"));
         change("delete", listEntries("2023-02").getFirst());
-        load(writeCalendar("g 20230204T10 Metal SEQUENCE:3", "g 20230206T10 Wood SEQUENCE:4", "h 20230205T10 Train"));
-        assertEquals("02T10 Glass, 03T10 Ferry, 04T10 Metal, 05T10 Train, 06T10 Wood", describe("2023-02"));
+        load(writeCalendar(
+                "g 20230204T10 Metal SEQUENCE:3",
+                "g 20230206T10 Wood SEQUENCE:4",
+                "h 20230205T10 Train",
+                "k 20230207T10 Final SEQUENCE:2",
+                "k 20230207T10 Draft SEQUENCE:1"));
+        assertEquals(
+                "02T10 Glass, 03T10 Ferry, 04T10 Metal, 05T10 Train, 06T10 Wood, 07T10 Final", describe("2023-02"));
     }
 
     @Test

@@ -8,6 +8,9 @@ with asked as (
     from asked a, unnest(?::uuid[], ?::bigint[], ?::bigint[], ?::bigint[], ?::uuid[], ?::text[]) u(id, stream, t, start, parent, attributes),
          editable_stream s
     where s.shard_key = a.shard and s.id = u.stream
+      and (u.id in (select id from removed_item where shard_key = (select shard from asked) and version is null and kind <> 'media')
+           or item_family(s.feed, mail_time(u.start), u.parent, u.attributes::jsonb)::text in (
+               select version ->> 'family' from removed_item where shard_key = (select shard from asked) and version is not null))
 ), learned as (
     -- The mark of an earlier release gets its version when its item is read again.
     update removed_item r set version = n.version
@@ -15,7 +18,10 @@ with asked as (
     where r.shard_key = a.shard and (r.id, r.stream, r.t) = (n.id, n.stream, n.t) and r.version is null
 ), heirs as materialized (
     select r as mark, n.*
-    from (select *, min(id::text) over kin = max(id::text) over kin as is_alone from sent
+    from (select *, min(id::text) over kin = max(id::text) over kin
+                    or feed = 'ics' and min(version ->> 'start') over kin = max(version ->> 'start') over kin
+                       and min(version ->> 'sequence') over kin <> max(version ->> 'sequence') over kin as is_alone
+          from sent
           window kin as (partition by stream, version ->> 'family')) n
     join removed_item r on r.stream = n.stream and r.version ->> 'family' = n.version ->> 'family'
     join asked a on r.shard_key = a.shard and (n.changes_day or r.options in ('', a.options))

@@ -111,7 +111,7 @@ language sql stable set jit = off as $$
     where differs or replaced_by is not null or attributes -> 'replaced by' is not null
 $$;
 
--- The versions on some days whose replaced_by must change, with its new value. The store's README has the rules.
+-- The versions on some days whose replaced_by must change, with its new value. docs/versions.md has the rules.
 create function version_changes(s editable_stream, days int[])
 returns table (day int, t timestamptz, id uuid, payload uuid, replaced_by uuid)
 language sql stable set enable_nestloop = off set jit = off as $$
@@ -132,7 +132,10 @@ language sql stable set enable_nestloop = off set jit = off as $$
               from rivals join members using (day, place)) r
         where is_only_exported or not is_lake_export
     ), reused as (
-        select family from sources where settled is null and s.feed <> 'x' group by family, reading having count(distinct record) > 1
+        select family from sources where settled is null and s.feed <> 'x'
+        group by family, reading
+        having count(distinct record) > 1
+           and (s.feed <> 'ics' or count(distinct version -> 'start') > 1 or count(distinct version -> 'sequence') < count(distinct record))
     ), ranked as (
         select distinct on (day, place) *
         from (select day, place, id, record, family, content, version,
