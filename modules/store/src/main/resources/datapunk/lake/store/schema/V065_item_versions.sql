@@ -11,8 +11,10 @@ alter table reading add column exported timestamptz;
 alter table removed_item add column version jsonb;
 
 -- The streams of what people edit. changes_id: an edit can change the ID. changes_day: and the day.
+-- A stream of points has a 64-bit ID, and a condition on id may be evaluated before those of the view.
 create view editable_stream as
-select shard_key, id::int, kind, feed, feed in ('ics', 'x', 'whatsapp', 'meta') as changes_id, feed in ('ics', 'x') as changes_day
+select shard_key, case when kind <> 'fix' then id::int end as id, kind, feed,
+       feed in ('ics', 'x', 'whatsapp', 'meta') as changes_id, feed in ('ics', 'x') as changes_day
 from stream
 where kind in ('event', 'task', 'note', 'post') and feed <> 'x.likes'
    or kind = 'chat' and feed in ('whatsapp', 'meta', 'telegram')
