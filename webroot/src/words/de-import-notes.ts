@@ -28,6 +28,12 @@ const SENTENCES: Record<string, string> = {
   'Further assumptions are not listed': 'Weitere Annahmen sind nicht aufgeführt',
 
   // Tables and tracks
+  'It resembles a Netflix viewing history, but has other columns besides Title and Date': 'Sie ähnelt einem Netflix-Verlauf, hat aber weitere Spalten außer Title und Date',
+  'If it is one, delete them or name the file *': 'Falls sie einer ist, lösche diese Spalten oder nenne die Datei $1',
+  "It resembles Netflix's viewing activity, but lacks these columns: *": 'Sie ähnelt einem Netflix-Verlauf, aber diese Spalten fehlen: $1',
+  'It resembles a Last.fm history, but lacks these columns: *': 'Sie ähnelt einem Last.fm-Verlauf, aber diese Spalten fehlen: $1',
+  'If it is an export that was edited, import the original file instead': 'Falls sie ein bearbeiteter Export ist, importiere stattdessen die Originaldatei',
+  'Found no latitude and longitude columns; if it has locations, name the columns "*", "*" and "*"': 'Es wurden keine Spalten für Breiten- und Längengrad gefunden; falls sie Standorte enthält, nenne die Spalten „$1“, „$2“ und „$3“',
   'Title rows above the table were left out': 'Titelzeilen über der Tabelle wurden ausgelassen',
   'Values that are not grouped by user and device were left out': 'Werte, die nicht nach Benutzer und Gerät gruppiert sind, wurden ausgelassen',
   'Assumed that X is the longitude and Y the latitude, in degrees': 'X wurde als Längengrad und Y als Breitengrad gelesen',
