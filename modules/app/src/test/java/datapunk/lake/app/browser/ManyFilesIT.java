@@ -116,7 +116,7 @@ class ManyFilesIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(folder.resolve("walks"));
             Locator ledger = ledger(session, "done", "bern.gpx");
-            assertTrue(ledger.innerText().contains("walks/* (document)"), ledger.innerText());
+            assertTrue(ledger.innerText().matches("(?s).*Files in walks\\s+19\\hB, Document.*"), ledger.innerText());
             assertEquals(0, ledger.getByText("Failed").count());
         }
     }
