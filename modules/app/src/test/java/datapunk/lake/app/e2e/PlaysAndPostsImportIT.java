@@ -210,4 +210,17 @@ final class PlaysAndPostsImportIT {
         assertEquals(List.of(true, false), listValues("/api/viewing-profiles", "profiles", "shown"));
         assertEquals("Ponyo", http.json("/api/entries/" + ponyo).getString("title"));
     }
+
+    @Test
+    void anOfflinePlayThatBothExportsHaveCountsOnce() throws IOException {
+        lake.switchToNewAccount();
+        upload("StreamingHistory0.json", Takeout.file(folder.resolve("account"), """
+    [{"endTime": "2023-04-09 10:00", "artistName": "Ada", "trackName": "Tide", "msPlayed": 90000}]"""));
+        upload("endsong_0.json", Takeout.file(folder.resolve("extended"), """
+    [{"ts": "2023-04-09T10:00:41Z", "ms_played": 90000, "master_metadata_track_name": "Tide", "spotify_track_uri": "spotify:track:a",
+      "master_metadata_album_artist_name": "Ada", "offline": true, "offline_timestamp": 1680429600}]"""));
+
+        assertEquals(List.of(1_680_429_600_000L), listValues("/api/entries" + DAYS, "entries", "start"));
+        assertEquals(List.of(1), listValues("/api/listening", "tracks", "plays"));
+    }
 }

@@ -19,7 +19,35 @@ create function is_background(feed text, attributes jsonb, choice jsonb) returns
     end is true
 $$;
 
--- Such items between two times.
+-- The plays in Spotify's account data that have the time of their upload, while its extended history has their real time.
+-- Only such offline plays have the attribute ts, which is at most 366 days later.
+create function offline_copies(shard int, first timestamptz, beyond timestamptz)
+returns table (stream int, t timestamptz, id uuid) language sql stable set jit = off as $$
+    with account as materialized (
+        select s.id::int as stream, b.first, b.last
+        from stream s
+        cross join lateral (select min(t) as first, max(t) as last from item
+                            where shard_key = $1 and stream = s.id and t >= $2 and t < $3) b
+        where s.shard_key = $1 and s.feed = 'spotify.account' and b.first is not null
+    )
+    select distinct c.*
+    from account a
+    cross join lateral (
+        select t, title, t_end - t as length, to_timestamp(card_revision(attributes ->> 'ts')) - (t_end - t) as copy_start
+        from stored_item
+        where shard_key = $1 and stream = (select id from stream where shard_key = $1 and feed = 'spotify' and kind = 'watch')
+          and t between a.first - interval '367 days' and a.last and attributes -> 'ts' is not null
+        offset 0) o
+    cross join lateral (
+        select stream, t, id from item
+        where shard_key = $1 and stream = a.stream and t between o.copy_start - interval '1 minute' and o.copy_start + interval '1 minute'
+          and t_end - t = o.length and title = o.title
+        offset 0) c
+    -- Closer ones are merged like any two records of a play.
+    where c.t between a.first and a.last and c.t > o.t + o.length + interval '10 minutes'
+$$;
+
+-- The items between two times that are no entries, for either reason.
 create function background_items(shard int, first timestamptz, beyond timestamptz)
 returns table (stream int, t timestamptz, id uuid) language sql stable as $$
     select i.*
@@ -29,4 +57,6 @@ returns table (stream int, t timestamptz, id uuid) language sql stable as $$
         where shard_key = $1 and stream = s.id::int and t >= $2 and t < $3 and isfinite(t)
           and is_background(s.feed, attributes, (select play_choice($1)))) i
     where s.shard_key = $1 and s.kind in ('web_visit', 'watch') and s.feed in ('netflix', 'firefox', 'safari', 'google.chrome')
+    union all
+    select * from offline_copies($1, $2, $3)
 $$;

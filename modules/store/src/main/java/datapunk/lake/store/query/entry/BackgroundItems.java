@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Records that are not the user's own activity: steps of redirects, frames, previews and the plays of other profiles. */
+/** Records that are no entries: steps of redirects, frames, previews, other profiles' plays and copies of offline plays. */
 public final class BackgroundItems {
     private static final Set<ObservationKind> KINDS = Set.of(ObservationKind.WEB_VISIT, ObservationKind.WATCH);
 

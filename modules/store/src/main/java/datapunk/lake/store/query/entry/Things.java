@@ -80,6 +80,9 @@ final class Things {
             budget.add(told.length());
             all.add(told);
         });
+        if (all.stream().anyMatch(told -> told.entry().source().equals("spotify.account"))) {
+            BackgroundItems.remove(snapshot, all);
+        }
         removeAmbiguousCopies(all);
         return matchPlays(all)
                 .filter(play -> period.contains(play.getFirst().entry().start()))
