@@ -205,6 +205,13 @@ class NewerExportsIT {
     }
 
     @Test
+    void anExportFromAWrongClockDoesNotWinForever() throws IOException {
+        load(writeCalendar("m 20230501T10 Yoga DTSTAMP:20990101T000000Z"));
+        load(writeCalendar("m 20230501T08 Yoga DTSTAMP:20230401T000000Z"));
+        assertEquals("01T08 Yoga", describe("2023-05"));
+    }
+
+    @Test
     void differentAppointmentsWithOneUidAllStay() throws IOException {
         load(writeCalendar("g 20230201T10 Paper SEQUENCE:1", "g 20230202T10 Glass SEQUENCE:2", "h 20230203T10 Ferry"));
         change("delete", listEntries("2023-02").getFirst());

@@ -70,7 +70,9 @@ $$;
 create function reading_ages(shard int, stream int)
 returns table (reading uuid, is_lake_export boolean, exported float8, imported float8, last_day int)
 language sql stable set enable_nestloop = off set jit = off as $$
-    select id, format = 'lake-export', coalesce(exported, max(named), max(import_day) * 86400::float8),
+    select id, format = 'lake-export',
+           coalesce(case when exported < extract(epoch from min(started)) + 86400 then exported end,
+                    max(named), max(import_day) * 86400::float8),
            extract(epoch from min(started))::float8, case when max(named) is null then max(day) end
     from (select g.id, g.format, extract(epoch from g.exported)::float8 as exported, i.started, u.day,
                  max(u.day) over (partition by i.id) as import_day,
