@@ -17,6 +17,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import datapunk.lake.bus.BusMessage;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +191,25 @@ class ArchitectureTest {
                         .should()
                         .beFreeOfCycles()
                         .check(PLANTED));
+    }
+
+    /** Two threads can deadlock while they initialise classes whose constants refer to each other. */
+    @Test
+    void apiClassesAreFreeOfCycles() {
+        holdsAndCanFail(slices().assignedFrom(new ApiClasses()).should().beFreeOfCycles());
+    }
+
+    private static final class ApiClasses implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String outermost = type.getName().replaceFirst("\\$.*", "");
+            return outermost.endsWith("Api") ? SliceIdentifier.of(outermost) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "Api classes with their messages";
+        }
     }
 
     @Test

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.testkit.TestDatabase;

@@ -5,7 +5,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;

@@ -3,10 +3,6 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
-import datapunk.lake.bus.store.RereadApi.FileState;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
-import datapunk.lake.bus.store.RereadApi.Reread;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -190,6 +186,85 @@ public final class StoreWriteApi {
 
     /** Asks to pause an import, or to let it go on. */
     public record RequestPause(Owner owner, UUID id, boolean paused) implements BusMessage {}
+
+    /**
+     * Reading the files of an import again.
+     *
+     * @param replaced the earlier import, whose place the new one takes
+     * @param acceptFewer whether a reading may take the place of one that states more
+     * @param with kinds that the earlier import left out and this one does not
+     */
+    public record Reread(UUID replaced, boolean acceptFewer, Set<ObservationKind> with) {
+        public Reread {
+            with = Set.copyOf(with);
+        }
+    }
+
+    /**
+     * How far a content was read.
+     *
+     * @param checkpoint number of records, with rejects, that are committed already: skip them
+     * @param alreadyStored whether nothing can be learned by reading it, because the lake holds what this or a newer
+     *     reader understands of these bytes; the ledger is already written then
+     * @param replaced whether the import was interrupted while it read another content at this position, so that the
+     *     file must have been replaced since
+     * @param entries for an archive that needs not be opened again: how many positions in the ledger its entries take,
+     *     which are written already; otherwise {@link #NOT_WRITTEN}
+     * @param options the read options to apply
+     */
+    public record FileState(
+            long checkpoint, boolean alreadyStored, boolean replaced, int entries, Map<String, String> options)
+            implements BusMessage {
+        /** The entries of the archive have to be read. */
+        public static final int NOT_WRITTEN = -1;
+
+        public FileState {
+            options = Map.copyOf(options);
+        }
+
+        /** The state of a content that is no archive, or of one whose entries have to be read. */
+        public FileState(long checkpoint, boolean alreadyStored, boolean replaced) {
+            this(checkpoint, alreadyStored, replaced, NOT_WRITTEN, Map.of());
+        }
+    }
+
+    /**
+     * The read options that the user gave with an import. A file keeps them for later imports and rereads.
+     *
+     * @param values by name ({@code zone}, {@code dateOrder}, {@code encoding}); {@link #AUTO} resets an option
+     * @param path the only line of the ledger to which they apply; empty for all
+     */
+    public record FileOptions(Map<String, String> values, Optional<String> path) {
+        /** The value that lets the reader decide. */
+        public static final String AUTO = "auto";
+
+        /** No options. */
+        public static final FileOptions NONE = new FileOptions(Map.of(), Optional.empty());
+
+        public FileOptions {
+            values = Map.copyOf(values);
+        }
+    }
+
+    /**
+     * What determines a reading besides the bytes and the reader's version.
+     *
+     * @param options one entry for each read option that the reader supports; an empty value keeps that of the content's
+     *     earlier reading
+     * @param masking version of the rules for masking secrets, or {@link #UNMASKED}
+     * @param oldestCorrect readings by older versions of the reader are replaced even if they have more records
+     */
+    public record ReadSettings(Map<String, String> options, int masking, int oldestCorrect) {
+        /** Secrets are not masked. */
+        public static final int UNMASKED = 0;
+
+        /** No options and no masking. */
+        public static final ReadSettings NONE = new ReadSettings(Map.of(), UNMASKED, 1);
+
+        public ReadSettings {
+            options = Map.copyOf(options);
+        }
+    }
 
     /**
      * Asks to begin a content, or to continue it.

@@ -1,9 +1,9 @@
 package datapunk.lake.ingest.group;
 
-import datapunk.lake.bus.store.RereadApi.FileOptions;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.group.FileGroupApi.WholeFile;
 import datapunk.lake.bus.store.group.KnownContents;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.RereadApi.FileState;
+import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.ContentVisitor.Outcome;

@@ -1,7 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.RereadApi.FileState;
+import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;

@@ -2,11 +2,11 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
-import datapunk.lake.bus.store.RereadApi.FileState;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.FormatReader;

@@ -7,6 +7,7 @@ import datapunk.lake.bus.ingest.IngestApi.RereadableImports;
 import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.RereadApi.OutdatedReading;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.formats.ContentHead;
@@ -30,7 +31,7 @@ public final class RereadableFinder {
     private final InputSource source;
     private final int masking;
 
-    /** @param readers the readers of today @param masking see {@link RereadApi.ReadSettings#masking} */
+    /** @param readers the readers of today @param masking see {@link StoreWriteApi.ReadSettings#masking} */
     public RereadableFinder(Bus bus, FormatReaders readers, int masking, InputSource source) {
         this.source = source;
         this.masking = masking;

@@ -2,7 +2,7 @@ package datapunk.lake.ingest.transform;
 
 import datapunk.lake.bus.ingest.IngestApi.TextRange;
 import datapunk.lake.bus.ingest.IngestApi.TitledText;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;

@@ -1,16 +1,16 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
-import datapunk.lake.bus.store.RereadApi.FileState;
-import datapunk.lake.bus.store.RereadApi.Reread;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.RequestCancel;
 import datapunk.lake.bus.store.StoreWriteApi.RequestPause;
+import datapunk.lake.bus.store.StoreWriteApi.Reread;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.model.ObservationKind;

@@ -1,7 +1,7 @@
 package datapunk.lake.store.write;
 
-import datapunk.lake.bus.store.RereadApi.FileOptions;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import java.util.Map;

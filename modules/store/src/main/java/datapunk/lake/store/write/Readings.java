@@ -1,14 +1,14 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
-import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReading;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.ObservationKind;

@@ -3,7 +3,7 @@ package datapunk.lake.store.write;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.bus.store.RereadApi.ReadSettings;
+import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import java.util.Map;

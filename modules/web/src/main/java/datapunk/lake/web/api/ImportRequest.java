@@ -2,7 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.web.upload.UploadName;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
-import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.buffer.Buffer;
