@@ -4,7 +4,7 @@ export type RuleName =
   | 'database-down' | 'quorum-lost' | 'disk-filling' | 'backup-overdue' | 'archive-failing' | 'certificate-expiring' | 'device-silent' | 'live-rejects'
   | 'import-failed' | 'import-stuck' | 'import-rejects' | 'consumer-lagging' | 'replica-lagging' | 'replica-down' | 'shard-unreachable'
 
-/** The facts of an alert. Which are present depends on its rule; see docs/alerts.md. */
+/** The facts of an alert. Which are present depends on its rule; see docs/operating/alerts.md. */
 export interface AlertFacts {
   host: string
   folder: 'data' | 'database' | 'backup' | 'archive'

@@ -67,7 +67,7 @@ export const cluster: typeof english = {
     'patroni-down': down('Patroni', 'patroni'),
     'etcd-down': down('etcd', 'etcd'),
     'redis-down': down('Redis', 'redis'),
-    'redis-no-primary': () => 'Redis hat keinen Primärserver, deshalb wird der Cache nicht geteilt. Bleibt das so, obwohl die meisten Hosts laufen, setze Redis zurück (docs/cluster.md).',
+    'redis-no-primary': () => 'Redis hat keinen Primärserver, deshalb wird der Cache nicht geteilt. Bleibt das so, obwohl die meisten Hosts laufen, setze Redis zurück (docs/operating/cluster.md).',
     'slot-inactive': (slot) => `Der ungenutzte Replikations-Slot ${slot} hält mehr als 1 GB Log auf dem Primärserver. Starte seinen Standby oder lösche den Slot.`,
     'archive-failing': () => 'Die Archivierung schlägt fehl, deshalb wächst das Log auf dem Primärserver. Prüfe, ob das Archiv erreichbar ist und Platz hat.',
   },

@@ -70,6 +70,29 @@ class DocsTest {
         }
     }
 
+    /** Recorded releases and migrations are exempt, because they never change. */
+    @Test
+    void pagesThatMessagesAndSettingsNameExist() throws IOException {
+        Pattern page = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
+        var folders = new ArrayList<>(List.of(DOCS.resolveSibling("config"), DOCS.resolveSibling("webroot/src")));
+        ModulePoms.all().forEach(pom -> folders.add(SourceFiles.MODULES.resolve(pom.name() + "/src/main")));
+        Map<String, Path> named = new TreeMap<>();
+        for (Path folder : folders) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(DocsTest::canNamePages).toList()) {
+                    page.matcher(Files.readString(file)).results().forEach(match -> named.put(match.group(), file));
+                }
+            }
+        }
+        assertTrue(named.containsKey("docs/operating/remote-access.md"), named::toString);
+        named.keySet().removeIf(name -> Files.exists(DOCS.resolveSibling(name)));
+        assertEquals(Map.of(), named);
+    }
+
+    private static boolean canNamePages(Path file) {
+        return file.toString().matches(".*\\.(java|ts|svelte|yaml|properties|template)");
+    }
+
     private static List<String> unevenRows(List<String> lines) {
         var uneven = new ArrayList<String>();
         long header = 0;

@@ -1,4 +1,4 @@
-/** End-to-end benchmarks against raw PostgreSQL; results go to docs/benchmarks.md. */
+/** End-to-end benchmarks against raw PostgreSQL; results go to docs/reference/benchmarks.md. */
 @NullMarked
 package datapunk.lake.bench;
 

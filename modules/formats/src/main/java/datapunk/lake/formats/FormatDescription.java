@@ -1,7 +1,7 @@
 package datapunk.lake.formats;
 
 /**
- * What a person should know of a format; {@code docs/formats.md} is made of it. All parts are plain English without a
+ * What a person should know of a format; {@code docs/reference/formats.md} is made of it. All parts are plain English without a
  * full stop at the end.
  *
  * @param title what people call it, for instance {@code Google Keep}

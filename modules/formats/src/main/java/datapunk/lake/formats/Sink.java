@@ -54,7 +54,7 @@ public interface Sink {
     /**
      * Adds the edits of a lake's export, and returns when they are committed.
      *
-     * @param lines JSON objects, as {@code docs/export.md} describes them
+     * @param lines JSON objects, as {@code docs/using/export.md} describes them
      */
     default void edits(List<String> lines) {
         partial("The edits in this file cannot be imported here.");

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Days as {@code docs/timeline.md} shows them. With {@code -Dlake.docs.write=true} the pictures are drawn again. */
+/** Days as {@code docs/using/timeline.md} shows them. With {@code -Dlake.docs.write=true} the pictures are drawn again. */
 class GoldenDaysTest {
     private static final Path FOLDER = Path.of("../../docs/img/timeline");
     private static final Gazetteer GAZETTEER = Gazetteer.load();

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param seed of random choices
  */
 public record WarmerConfig(boolean moves, boolean background, Thresholds thresholds, Budget budget, long seed) {
-    /** The defaults; the section Warming of docs/cache.md explains them. */
+    /** The defaults; the section Warming of docs/development/cache-internals.md explains them. */
     public static final WarmerConfig DEFAULT = new WarmerConfig(true, true, Thresholds.DEFAULT, Budget.DEFAULT, 1);
 
     /**

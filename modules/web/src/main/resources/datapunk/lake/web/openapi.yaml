@@ -1644,7 +1644,7 @@ paths:
       summary: Export the whole account as a ZIP file, or one kind of data.
       description: |
         The response is streamed. If the export fails partway, the connection is reset. An account can run two exports
-        at a time, and a process three (`exports-busy`). Unknown parameters are refused. `docs/export.md` describes the
+        at a time, and a process three (`exports-busy`). Unknown parameters are refused. `docs/using/export.md` describes the
         files.
       parameters:
         - name: kind
@@ -2781,7 +2781,7 @@ paths:
       operationId: mediaThumbnail
       x-access: member
       summary: Get an upright JPEG of a photo or video, without metadata.
-      description: The `code` of a problem says why there is none; see docs/photos.md.
+      description: The `code` of a problem says why there is none; see docs/using/photos.md.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
         - {name: size, in: query, description: 'The longest side. 256 is for grids, and has 316 pixels.', schema: {type: integer, enum: [256, 1024, 2048], default: 256}}

@@ -86,7 +86,7 @@ class McpVerticleTest {
 
     @Test
     void theDocumentedVersionsAreThoseThatTheServerAgreesTo() throws IOException {
-        String page = Files.readString(Path.of("../../docs/mcp.md")).replaceAll("\\s+", " ");
+        String page = Files.readString(Path.of("../../docs/using/mcp.md")).replaceAll("\\s+", " ");
         assertTrue(page.contains(
                 "versions 2025-03-26, 2025-06-18 and 2025-11-25. It does not support 2024-11-05 or 2026-07-28"));
         for (String version : List.of("2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25", "2026-07-28")) {

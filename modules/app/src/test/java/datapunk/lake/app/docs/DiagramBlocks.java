@@ -63,7 +63,7 @@ final class DiagramBlocks {
     }
 
     private static Path imageOf(Path page, String title, Set<Path> used) {
-        String name = (page.toString().replaceAll("^docs/(development/)?|/README\\.md$|\\.md$", "") + "-" + title)
+        String name = (page.toString().replaceAll("^docs/([a-z]+/)?|/README\\.md$|\\.md$", "") + "-" + title)
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-");
         Path image = IMAGES.resolve(name + ".svg");

@@ -30,10 +30,11 @@ final class GeneratedPages {
         String roadmap = Files.readString(DOCS.resolve("development/roadmap.md"));
         return Map.of(
                 "modules/app/help.txt", ReferencePages.help(new CommandLine(new LakeCommand())),
-                "docs/commands.md", ReferencePages.commands(),
-                "docs/configuration.md", ReferencePages.settings(),
-                "docs/formats.md", FormatsPage.draw(FormatReaders.standard().all(), readerSpeeds()),
-                "docs/metrics.md", MetricsPage.page(),
+                "docs/reference/commands.md", ReferencePages.commands(),
+                "docs/reference/configuration.md", ReferencePages.settings(),
+                "docs/reference/formats.md",
+                        FormatsPage.draw(FormatReaders.standard().all(), readerSpeeds()),
+                "docs/reference/metrics.md", MetricsPage.page(),
                 "docs/development/modules.md", StructurePages.modules(),
                 "docs/development/bus.md", StructurePages.bus(classes),
                 "docs/development/pipeline.md", StructurePages.pipeline(classes),
@@ -44,7 +45,7 @@ final class GeneratedPages {
     /** What {@code ./lake bench formats --record} measured: format, records per second, ratio. */
     private static Map<String, FormatsPage.Speed> readerSpeeds() throws IOException {
         Map<String, FormatsPage.Speed> speeds = new TreeMap<>();
-        for (String line : Files.readAllLines(DOCS.resolve("formats.csv"))) {
+        for (String line : Files.readAllLines(DOCS.resolve("reference/formats.csv"))) {
             String[] cells = line.split(",", -1);
             speeds.put(cells[0], new FormatsPage.Speed(Long.parseLong(cells[1]), Double.parseDouble(cells[2])));
         }

@@ -12,8 +12,9 @@ final class MetricsPage {
         var page = new StringBuilder(GeneratedPages.NOTICE + """
                 # Metrics reference
 
-                [Monitoring](monitoring.md#metrics) explains how to collect these metrics. Labels are shown in
-                braces. Histograms and summaries have `_count`, `_sum` and `_max`, the largest recent value;
+                [Monitoring](../operating/monitoring.md#metrics) explains how to collect these metrics.
+                Labels are shown in braces.
+                Histograms and summaries have `_count`, `_sum` and `_max`, the largest recent value;
                 histograms also have `_bucket`. Names that end in `_total` are counters, and all others are gauges.
 
                 """);

@@ -25,7 +25,7 @@ final class ReferencePages {
 
                 Run commands as `./lake COMMAND` or `java -jar lake.jar COMMAND`. With `--json`, an error is
                 printed on standard output as `{"error": "…", "exitCode": 1}`. The commands that exist only in a
-                source checkout are described in [contributing](development/contributing.md).
+                source checkout are described in [contributing](../development/contributing.md).
 
                 ```text
                 """ + help(root) + "```\n");
@@ -51,8 +51,8 @@ final class ReferencePages {
         var page = new StringBuilder(GeneratedPages.NOTICE + """
                 # Settings reference
 
-                Each setting is listed with its environment variable. [Settings](settings.md) explains where to
-                put them, and `./lake settings` prints them as a file.
+                Each setting is listed with its environment variable. [Settings](../operating/settings.md)
+                explains where to put them, and `./lake settings` prints them as a file.
                 """);
         Map<String, String> defaults = DefaultSettings.values();
         List<String> comment = new ArrayList<>();

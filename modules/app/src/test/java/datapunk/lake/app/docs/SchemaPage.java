@@ -43,7 +43,7 @@ final class SchemaPage {
         var page = new StringBuilder(GeneratedPages.NOTICE + """
                 # Database schema
 
-                This is schema version %d. The [architecture](../architecture.md#storage) explains the rows. Only
+                This is schema version %d. The [architecture](architecture.md#storage) explains the rows. Only
                 the views are a stable interface; tables can change with any release.
 
                 ## References

@@ -130,7 +130,7 @@ final class StructurePages {
                 # Import pipeline
 
                 The stages of an import, named as in metrics, with the class that runs each stage and the message it
-                receives. The [architecture](../architecture.md#import-pipeline) explains them. Live messages
+                receives. The [architecture](architecture.md#import-pipeline) explains them. Live messages
                 pass through the same validation, transformation and enrichment, without the bus.
 
                 ```mermaid

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Real recordings of the MobilityNet project, with a geofence around each stay that its travellers labelled. The figures
- * are those in {@code docs/geofences.md}.
+ * are those in {@code docs/using/geofences.md}.
  */
 class GeofenceTracesIT {
     private static final Path TRACES = Fixtures.folder().resolveSibling("cases/traces");

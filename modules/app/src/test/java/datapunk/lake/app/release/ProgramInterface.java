@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.ArgSpec;
 
 /** What the program on the class path offers to other programs, as one line for each fact. */
 public final class ProgramInterface {
-    /** The types that docs/development/extending.md and docs/architecture.md tell people to build on. */
+    /** The types that docs/development/extending.md and docs/development/architecture.md tell people to build on. */
     private static final List<String> EXTENSION_POINTS = List.of(
             "formats.FormatReader",
             "formats.FormatDescription",

@@ -58,7 +58,7 @@ public final class FormatsBench implements Callable<Integer> {
 
     @Option(
             names = "--record",
-            description = "Write the results to this file, from which docs/formats.md is generated.")
+            description = "Write the results to this file, from which docs/reference/formats.md is generated.")
     private Optional<Path> record = Optional.empty();
 
     private long records;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three real lakes with a real Redis and PostgreSQL: no answer is older than {@code docs/cache.md} promises.
+ * Three real lakes with a real Redis and PostgreSQL: no answer is older than {@code docs/operating/cache.md} promises.
  *
  * <p>How soon a change is visible depends on how busy the machine is. So the limits grow in proportion when the same
  * lakes answer more slowly than on a quiet one.

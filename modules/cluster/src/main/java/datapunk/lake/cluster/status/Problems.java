@@ -51,7 +51,7 @@ final class Problems {
                     "redis-no-primary",
                     "",
                     "Redis has no primary, so the cache is not shared. If this lasts while most hosts are up, reset"
-                            + " Redis as described in docs/cluster.md.");
+                            + " Redis as described in docs/operating/cluster.md.");
         }
         for (Slot slot : facts.slots()) {
             if (!slot.active() && slot.retainedBytes() > MAX_RETAINED) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Reads the files of an account export, and the NDJSON export of one kind; see {@code docs/export.md}. */
+/** Reads the files of an account export, and the NDJSON export of one kind; see {@code docs/using/export.md}. */
 public final class LakeExportReader implements FormatReader {
     /** The start of an item whose line is longer than the head. */
     private static final Pattern ITEM =

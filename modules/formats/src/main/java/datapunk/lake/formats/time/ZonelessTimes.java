@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import org.locationtech.jts.geom.Coordinate;
 
 /**
- * Applies the rule of docs/times.md to the times of one file that have no zone, and reports what it assumes. Such a time
+ * Applies the rule of docs/using/timeline.md to the times of one file that have no zone, and reports what it assumes. Such a time
  * is passed as the milliseconds it would have in UTC. Not thread-safe.
  */
 public final class ZonelessTimes {

@@ -1,4 +1,4 @@
-/** Times without a zone, and time zone abbreviations. See docs/times.md. */
+/** Times without a zone, and time zone abbreviations. See docs/using/timeline.md. */
 @NullMarked
 package datapunk.lake.formats.time;
 

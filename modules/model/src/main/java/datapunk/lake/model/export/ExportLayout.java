@@ -2,7 +2,7 @@ package datapunk.lake.model.export;
 
 import java.util.List;
 
-/** The names in exports; see {@code docs/export.md}. Every later release must read every earlier version. */
+/** The names in exports; see {@code docs/using/export.md}. Every later release must read every earlier version. */
 public final class ExportLayout {
     /** The format version. Raise it for any change that an earlier reader would misread. */
     public static final int VERSION = 1;

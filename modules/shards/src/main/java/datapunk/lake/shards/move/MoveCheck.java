@@ -110,7 +110,7 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
             blockers.add(Fault.user(
                     "originals-elsewhere",
                     "Some of the account's originals are in the data folder of another host of " + order.source()
-                            + ". Give that shard shared storage first: docs/object-storage.md."));
+                            + ". Give that shard shared storage first: docs/operating/object-storage.md."));
         }
         return blockers;
     }

@@ -105,7 +105,7 @@ public final class ResidenceCheck {
                         + describe(
                                 unsettled,
                                 Fence.SUPERSEDED,
-                                "are on another shard, but this lake has a different copy of them. See docs/moving-accounts.md"))
+                                "are on another shard, but this lake has a different copy of them. See docs/operating/sharding.md"))
                 .strip();
     }
 

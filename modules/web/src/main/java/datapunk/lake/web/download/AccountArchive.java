@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes a whole account as a ZIP file; see {@code docs/export.md}. Blocks; for one virtual thread. */
+/** Writes a whole account as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
 final class AccountArchive {
     private static final List<LifePart> TIMELINE =
             List.of(LifePart.STAYS, LifePart.MOVES, LifePart.PLACES, LifePart.TRIPS, LifePart.NOTES);

@@ -116,7 +116,7 @@ final class AccountPrinter {
         out.say("");
         if (invitation.getString("reach").equals("machine")) {
             out.say(
-                    "The link works only on this computer. To reach the lake from other devices, see docs/remote-access.md.");
+                    "The link works only on this computer. To reach the lake from other devices, see docs/operating/remote-access.md.");
         } else {
             out.qrCode(invitation.getString("url"));
         }

@@ -103,9 +103,9 @@ final class ShareText {
         out.say(link.getString("url"));
         switch (link.getString("reach")) {
             case "machine" ->
-                out.say("It works only on this computer. To let others open it, see docs/remote-access.md.");
+                out.say("It works only on this computer. To let others open it, see docs/operating/remote-access.md.");
             case "network" ->
-                out.say("It works only in your local network. To change that, see docs/remote-access.md.");
+                out.say("It works only in your local network. To change that, see docs/operating/remote-access.md.");
             default -> {}
         }
         out.say("Revoke it with: " + CommandName.with("share revoke " + shortenId(link)));
