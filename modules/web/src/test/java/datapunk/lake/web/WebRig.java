@@ -57,6 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -103,6 +104,11 @@ public final class WebRig implements AutoCloseable {
     }
 
     public WebRig(Path folder, boolean open, long uploadLimit, EdgeConfig edge) {
+        this(folder, open, uploadLimit, edge, WebRig::answerCalls);
+    }
+
+    /** Starts a server whose calls the test answers itself. */
+    WebRig(Path folder, boolean open, long uploadLimit, EdgeConfig edge, Consumer<WebRig> answers) {
         var config = new WebConfig(
                 "127.0.0.1",
                 0,
@@ -117,7 +123,7 @@ public final class WebRig implements AutoCloseable {
                 Optional.of(() -> folder.resolve("sample.zip")),
                 "0.1.0",
                 Optional.empty());
-        answerCalls();
+        answers.accept(this);
         web = new WebModule(vertx, bus, config);
         await(web.start());
     }
