@@ -1,6 +1,6 @@
 package datapunk.lake.alerts.notify;
 
-import datapunk.lake.bus.alerts.AlertJson;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.edge.outbound.Poster;
 import datapunk.lake.edge.outbound.Signature;
 import io.vertx.core.Future;
@@ -61,7 +61,7 @@ public final class WebhookReceiver implements Receiver {
     public Future<Attempt> send(Notification notification) {
         String body = notification
                 .alert()
-                .map(alert -> JsonObject.of("type", "alert").mergeIn(AlertJson.alert(alert)))
+                .map(alert -> JsonObject.of("type", "alert").mergeIn(RecordJson.write(alert)))
                 .orElseGet(() -> JsonObject.of("type", "test"))
                 .encode();
         Map<String, String> headers = config.secret()

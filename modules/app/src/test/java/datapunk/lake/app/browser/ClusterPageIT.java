@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Route;
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Archive;
 import datapunk.lake.bus.cluster.ClusterStatus.Etcd;
@@ -15,6 +14,7 @@ import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
 import datapunk.lake.bus.cluster.ClusterStatus.Redis;
 import datapunk.lake.bus.cluster.ClusterStatus.Slot;
 import datapunk.lake.bus.cluster.ClusterStatus.State;
+import datapunk.lake.bus.json.RecordJson;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class ClusterPageIT extends BrowserTestCase {
     private static void degraded(Route route) {
         route.fulfill(new Route.FulfillOptions()
                 .setContentType("application/json")
-                .setBody(ClusterJson.of(DEGRADED).encode()));
+                .setBody(RecordJson.write(DEGRADED).encode()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package datapunk.lake.bus.alerts;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.live.WebhookApi.PostResult;
 import java.time.Duration;
 import java.util.List;
@@ -75,15 +76,19 @@ public final class AlertApi {
      *
      * @param condition when it fires, in English
      */
-    public record RuleView(String rule, boolean enabled, long threshold, Limits limits, String condition)
-            implements BusMessage {}
+    public record RuleView(
+            String rule,
+            boolean enabled,
+            long threshold,
+            @JsonField(inline = true) Limits limits,
+            String condition) implements BusMessage {}
 
     /**
      * The allowed values of a threshold.
      *
      * @param unit such as {@code minutes} or {@code percent}
      */
-    public record Limits(String unit, long standard, long min, long max) {}
+    public record Limits(String unit, @JsonField("default") long standard, long min, long max) {}
 
     /**
      * A receiver, and its notifications since this process started.
@@ -99,6 +104,6 @@ public final class AlertApi {
             long failed,
             long dropped,
             int waiting,
-            Optional<PostResult> last)
+            @JsonField(omitEmpty = true) Optional<PostResult> last)
             implements BusMessage {}
 }

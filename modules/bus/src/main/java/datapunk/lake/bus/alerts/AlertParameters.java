@@ -1,12 +1,13 @@
 package datapunk.lake.bus.alerts;
 
+import datapunk.lake.bus.json.JsonValue;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The facts of an alert by name, from which its text is built in any language. Never coordinates or record text. */
-public record AlertParameters(Map<String, String> texts, Map<String, Long> numbers) {
+public record AlertParameters(Map<String, String> texts, Map<String, Long> numbers) implements JsonValue {
     /** No facts. */
     public static final AlertParameters NONE = new AlertParameters(Map.of(), Map.of());
 
@@ -45,5 +46,10 @@ public record AlertParameters(Map<String, String> texts, Map<String, Long> numbe
         var all = new TreeMap<String, Object>(texts);
         all.putAll(numbers);
         return new JsonObject(all);
+    }
+
+    @Override
+    public JsonObject toJson() {
+        return json();
     }
 }

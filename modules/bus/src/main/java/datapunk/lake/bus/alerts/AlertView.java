@@ -1,7 +1,9 @@
 package datapunk.lake.bus.alerts;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -17,9 +19,9 @@ public record AlertView(
         Severity severity,
         State state,
         Instant started,
-        Optional<Instant> ends,
+        @JsonField(hidden = true) Optional<Instant> ends,
         AlertParameters parameters,
-        Text text)
+        @JsonField(inline = true) Text text)
         implements BusMessage {
     /** How urgent an alert is. */
     public enum Severity {
@@ -44,4 +46,11 @@ public record AlertView(
      * @param advice what to do
      */
     public record Text(String title, String detail, String advice) {}
+
+    /** Names the end after the state. */
+    @JsonField(inline = true)
+    Map<String, Instant> describeEnd() {
+        return ends.map(time -> Map.of(state == State.RESOLVED ? "resolved" : "silenced_until", time))
+                .orElse(Map.of());
+    }
 }

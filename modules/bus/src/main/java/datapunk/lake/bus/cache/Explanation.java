@@ -1,6 +1,7 @@
 package datapunk.lake.bus.cache;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -23,7 +24,10 @@ public record Explanation(
     }
 
     /** Something that happened to the answer. @param sentence with the figures that decided */
-    public record Event(Instant at, AnswerEventKind kind, String sentence) {}
+    public record Event(
+            Instant at,
+            @JsonField(value = "what", hyphens = true) AnswerEventKind kind,
+            String sentence) {}
 
     /** What can happen to an answer. */
     public enum AnswerEventKind {

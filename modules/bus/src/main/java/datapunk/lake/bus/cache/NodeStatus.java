@@ -1,5 +1,6 @@
 package datapunk.lake.bus.cache;
 
+import datapunk.lake.bus.json.JsonField;
 import java.util.OptionalLong;
 
 /**
@@ -12,7 +13,11 @@ import java.util.OptionalLong;
  * @param redisDetail a sentence about it
  */
 public record NodeStatus(
-        String id, HintSource hints, OptionalLong caughtUpMillisAgo, RedisState redis, String redisDetail) {
+        String id,
+        HintSource hints,
+        OptionalLong caughtUpMillisAgo,
+        @JsonField("redis.status") RedisState redis,
+        @JsonField("redis.detail") String redisDetail) {
 
     /** Where hints of commits come from; without them the change log is polled more often. */
     public enum HintSource {

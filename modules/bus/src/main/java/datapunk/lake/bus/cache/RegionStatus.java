@@ -1,6 +1,7 @@
 package datapunk.lake.bus.cache;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,13 +17,13 @@ import java.util.OptionalDouble;
  */
 public record RegionStatus(
         String name,
-        Settings settings,
-        Size size,
-        Reads reads,
-        Loads loads,
-        Losses losses,
+        @JsonField(inline = true) Settings settings,
+        @JsonField(inline = true) Size size,
+        @JsonField(inline = true) Reads reads,
+        @JsonField(inline = true) Loads loads,
+        @JsonField(inline = true) Losses losses,
         List<Minute> history,
-        Comparison comparison)
+        @JsonField(inline = true) Comparison comparison)
         implements BusMessage {
     public RegionStatus {
         history = List.copyOf(history);
@@ -39,7 +40,18 @@ public record RegionStatus(
      * @param warming whether answers are prefetched
      */
     public record Settings(
-            String policy, String level, long bytes, Optional<Duration> ttl, boolean redis, boolean warming) {}
+            String policy,
+            String level,
+            @JsonField("boundBytes") long bytes,
+            @JsonField(hidden = true) Optional<Duration> ttl,
+            boolean redis,
+            boolean warming) {
+        /** Converts the lifetime to whole seconds. */
+        @JsonField("ttlSeconds")
+        Optional<Long> toTtlSeconds() {
+            return ttl.map(Duration::toSeconds);
+        }
+    }
 
     /**
      * What the region holds in memory.
@@ -48,7 +60,7 @@ public record RegionStatus(
      * @param staged bytes of prefetched answers that nobody has read yet
      * @param answers number of answers
      */
-    public record Size(long bytes, long staged, long answers) {}
+    public record Size(long bytes, @JsonField("stagedBytes") long staged, long answers) {}
 
     /**
      * Requests by what answered them.
@@ -61,7 +73,12 @@ public record RegionStatus(
      * @param byteHitRatio the same by bytes
      */
     public record Reads(
-            long heap, long redis, long prefetched, long misses, OptionalDouble hitRatio, OptionalDouble byteHitRatio) {
+            @JsonField("hits.heap") long heap,
+            @JsonField("hits.redis") long redis,
+            @JsonField("hits.warmed") long prefetched,
+            long misses,
+            OptionalDouble hitRatio,
+            OptionalDouble byteHitRatio) {
         /** All requests. */
         public long requests() {
             return heap + redis + prefetched + misses;
@@ -78,8 +95,8 @@ public record RegionStatus(
      * @param failed loads that failed
      */
     public record Loads(
-            long count,
-            OptionalDouble millisMean,
+            @JsonField("loads") long count,
+            @JsonField("loadMillisMean") OptionalDouble millisMean,
             double databaseSecondsSpent,
             double databaseSecondsSaved,
             long failed) {}

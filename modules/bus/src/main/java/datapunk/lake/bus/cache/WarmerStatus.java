@@ -1,6 +1,7 @@
 package datapunk.lake.bus.cache;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -11,9 +12,9 @@ import java.util.OptionalDouble;
  * @param auc how well it predicts requests, from 0.5 (chance) to 1, as soon as there is enough data
  */
 public record WarmerStatus(
-        State state,
+        @JsonField("status") State state,
         String sentence,
-        Loads loads,
+        @JsonField(inline = true) Loads loads,
         OptionalDouble auc,
         Budget budget,
         List<SourceStatus> sources,
@@ -42,7 +43,7 @@ public record WarmerStatus(
      * @param usefulShare share of useful loads among those with a known outcome, if there are any
      * @param late loads that a user asked for before they had finished
      */
-    public record Loads(long count, long useful, OptionalDouble usefulShare, long late) {}
+    public record Loads(@JsonField("loads") long count, long useful, OptionalDouble usefulShare, long late) {}
 
     /**
      * How much may still be prefetched.
@@ -66,7 +67,8 @@ public record WarmerStatus(
      *
      * @param gainPp difference of the hit ratios in percentage points, as soon as there is enough data
      */
-    public record Control(Group prefetched, Group spared, OptionalDouble gainPp, String sentence) {}
+    public record Control(
+            @JsonField("warmed") Group prefetched, Group spared, OptionalDouble gainPp, String sentence) {}
 
     /** Requests for one group of keys. @param hitRatio if there were any */
     public record Group(long requests, OptionalDouble hitRatio) {}

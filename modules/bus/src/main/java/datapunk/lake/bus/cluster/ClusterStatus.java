@@ -1,6 +1,7 @@
 package datapunk.lake.bus.cluster;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public record ClusterStatus(
         String name,
         State state,
         boolean paused,
-        Quorum quorum,
+        @JsonField(inline = true) Quorum quorum,
         List<Node> nodes,
         List<Slot> slots,
         Optional<Archive> archive,
@@ -90,7 +91,12 @@ public record ClusterStatus(
      * @param required the copies that a write needs
      * @param copies the primary and the standbys that receive its changes
      */
-    public record Quorum(String durability, int required, int copies, int etcdMembers, int etcdUp) {}
+    public record Quorum(
+            String durability,
+            @JsonField("quorum.required") int required,
+            @JsonField("quorum.copies") int copies,
+            @JsonField("etcd.members") int etcdMembers,
+            @JsonField("etcd.up") int etcdUp) {}
 
     /**
      * One host.
@@ -105,12 +111,15 @@ public record ClusterStatus(
             NodeRole role,
             String state,
             Optional<Integer> timeline,
-            Optional<Long> lagBytes,
+            @JsonField("lag_bytes") Optional<Long> lagBytes,
             Etcd etcd,
             Redis redis) {}
 
     /** A replication slot, which makes the primary keep the write-ahead log for one standby. */
-    public record Slot(String name, boolean active, long retainedBytes) {}
+    public record Slot(
+            String name,
+            boolean active,
+            @JsonField("retained_bytes") long retainedBytes) {}
 
     /**
      * The archive for point-in-time recovery.
@@ -118,7 +127,7 @@ public record ClusterStatus(
      * @param ageSeconds since the last log segment was archived; empty if none was
      * @param waiting the segments that are not archived yet
      */
-    public record Archive(Optional<Long> ageSeconds, int waiting, boolean failing) {}
+    public record Archive(@JsonField("age_seconds") Optional<Long> ageSeconds, int waiting, boolean failing) {}
 
     /**
      * Something that needs attention.
@@ -128,4 +137,16 @@ public record ClusterStatus(
      * @param message what is wrong and what to do
      */
     public record Problem(String code, String subject, String message) {}
+
+    /** Finds the name of the primary. */
+    @JsonField("primary")
+    Optional<String> findPrimaryName() {
+        return primary().map(Node::name);
+    }
+
+    /** Distinguishes the response from that of a single machine. */
+    @JsonField("clustered")
+    boolean isClustered() {
+        return true;
+    }
 }

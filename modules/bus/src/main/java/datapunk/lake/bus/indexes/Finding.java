@@ -1,6 +1,7 @@
 package datapunk.lake.bus.indexes;
 
 import datapunk.lake.bus.indexes.IndexJob.Action;
+import datapunk.lake.bus.json.JsonField;
 import java.util.Map;
 import java.util.Optional;
 
@@ -73,5 +74,11 @@ public record Finding(
     /** The same finding with figures. */
     public Finding with(Map<String, Long> numbers) {
         return new Finding(code, index, message, detail, fix, numbers);
+    }
+
+    /** Returns the severity of its code. */
+    @JsonField("severity")
+    Severity getSeverity() {
+        return code.severity();
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.bus.indexes;
 
+import datapunk.lake.bus.json.JsonField;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -18,7 +19,7 @@ public record IndexInfo(
         String purpose,
         String definition,
         Status status,
-        Figures figures) {
+        @JsonField(inline = true) Figures figures) {
 
     /** Why an index exists. */
     public enum Role {
@@ -54,7 +55,11 @@ public record IndexInfo(
      * @param bloat the estimated share of its size that is wasted, from 0 to 1
      * @param backlog committed records that it does not have yet
      */
-    public record Figures(long bytes, OptionalLong scans, OptionalDouble bloat, long backlog) {
+    public record Figures(
+            long bytes,
+            OptionalLong scans,
+            @JsonField(decimals = 2) OptionalDouble bloat,
+            long backlog) {
         /** For an index that does not exist. */
         public static final Figures NONE = new Figures(0, OptionalLong.empty(), OptionalDouble.empty(), 0);
     }

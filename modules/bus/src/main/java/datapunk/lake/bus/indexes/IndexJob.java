@@ -1,6 +1,7 @@
 package datapunk.lake.bus.indexes;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,13 @@ import java.util.OptionalDouble;
  * @param error why it failed, or empty
  */
 public record IndexJob(
-        String id, Action action, State state, Steps steps, Optional<Progress> progress, Result result, String error)
+        String id,
+        Action action,
+        State state,
+        @JsonField(inline = true) Steps steps,
+        Optional<Progress> progress,
+        @JsonField(inline = true) Result result,
+        @JsonField(hidden = true) String error)
         implements BusMessage {
 
     /** What a job does. */
@@ -34,7 +41,14 @@ public record IndexJob(
     }
 
     /** How many of its indexes a job has finished, and in what time. */
-    public record Steps(int done, int total, Duration elapsed) {}
+    public record Steps(
+            int done, int total, @JsonField(hidden = true) Duration elapsed) {
+        /** Converts the elapsed time to seconds. */
+        @JsonField("seconds")
+        double toSeconds() {
+            return elapsed.toMillis() / 1000.0;
+        }
+    }
 
     /**
      * The work on one index.
@@ -42,7 +56,10 @@ public record IndexJob(
      * @param phase as in {@code pg_stat_progress_create_index}, or empty
      * @param share of this phase that is done, from 0 to 1
      */
-    public record Progress(String index, String phase, OptionalDouble share) {}
+    public record Progress(
+            String index,
+            String phase,
+            @JsonField(decimals = 2) OptionalDouble share) {}
 
     /** What a job has found and changed so far. */
     public record Result(List<Finding> findings, List<Resized> changes, List<StatementGroup> statements) {
@@ -54,7 +71,10 @@ public record IndexJob(
     }
 
     /** An index that was rebuilt, added or dropped. */
-    public record Resized(String index, long bytesBefore, long bytesAfter) {}
+    public record Resized(
+            String index,
+            @JsonField("bytes_before") long bytesBefore,
+            @JsonField("bytes_after") long bytesAfter) {}
 
     /**
      * The statements of one command on the same tables. Their text is not passed on, because it can hold user data.
@@ -62,9 +82,20 @@ public record IndexJob(
      * @param queryId in {@code pg_stat_statements}, of the one that took most time
      */
     public record StatementGroup(
-            String command, List<String> tables, long calls, double millis, long pages, String queryId) {
+            String command,
+            List<String> tables,
+            long calls,
+            @JsonField(decimals = 3) double millis,
+            long pages,
+            @JsonField("query_id") String queryId) {
         public StatementGroup {
             tables = List.copyOf(tables);
         }
+    }
+
+    /** Finds the reason why the job failed. */
+    @JsonField("error")
+    Optional<String> findError() {
+        return Optional.of(error).filter(text -> !text.isEmpty());
     }
 }

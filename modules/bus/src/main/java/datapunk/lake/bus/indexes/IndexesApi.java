@@ -2,6 +2,7 @@ package datapunk.lake.bus.indexes;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class IndexesApi {
     public record Overview(
             List<IndexInfo> indexes,
             List<Finding> findings,
-            Instant statisticsSince,
+            @JsonField("statistics_since") Instant statisticsSince,
             Optional<IndexJob.Progress> running,
             Optional<IndexJob> job)
             implements BusMessage {

@@ -3,6 +3,7 @@ package datapunk.lake.bus.ingest;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
@@ -59,7 +60,10 @@ public final class FolderApi {
     }
 
     /** A file that appeared. @param path within its folder @param at UTC milliseconds */
-    public record NewFile(String path, State state, long at) {}
+    public record NewFile(
+            String path,
+            State state,
+            @JsonField(time = true) long at) {}
 
     /** What becomes of a file that appeared. */
     public enum State {

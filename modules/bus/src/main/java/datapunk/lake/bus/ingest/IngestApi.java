@@ -4,6 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.account.PurgeApi;
@@ -209,6 +210,7 @@ public final class IngestApi {
         }
 
         /** Whether all of its files are where they were. */
+        @JsonField
         public boolean available() {
             return missing.isEmpty();
         }
@@ -231,7 +233,7 @@ public final class IngestApi {
      * @param waitingFor what it waits for while its status is waiting, such as "the database"
      */
     public record ImportProgress(
-            Owner owner,
+            @JsonField(hidden = true) Owner owner,
             UUID id,
             Ledger.Status status,
             String file,
@@ -241,7 +243,7 @@ public final class IngestApi {
             double recordsPerSecond,
             double etaSeconds,
             StageCounts stages,
-            Ledger.Counts counts,
+            @JsonField(inline = true) Ledger.Counts counts,
             Optional<String> waitingFor)
             implements BusMessage {}
 

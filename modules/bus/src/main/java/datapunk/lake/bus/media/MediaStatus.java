@@ -1,6 +1,7 @@
 package datapunk.lake.bus.media;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.util.Optional;
 
 /**
@@ -15,13 +16,13 @@ public record MediaStatus(
         long thumbnailsPending,
         Copy copy,
         long unsavedUploads,
-        boolean hasVips,
-        boolean hasFfmpeg,
-        Optional<String> problem)
+        @JsonField("tools.vips") boolean hasVips,
+        @JsonField("tools.ffmpeg") boolean hasFfmpeg,
+        @JsonField(omitEmpty = true) Optional<String> problem)
         implements BusMessage {
 
     /** The files that must be copied out of their archives before they can be shown. */
-    public record Copy(CopyState state, long files, long bytes, long freeBytes) {}
+    public record Copy(@JsonField(hyphens = true) CopyState state, long files, long bytes, long freeBytes) {}
 
     /** What the copy waits for. */
     public enum CopyState {

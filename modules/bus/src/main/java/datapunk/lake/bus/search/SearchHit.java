@@ -1,8 +1,10 @@
 package datapunk.lake.bus.search;
 
+import datapunk.lake.bus.json.JsonField;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,12 +22,12 @@ public record SearchHit(
         String source,
         Optional<Instant> time,
         Optional<LocalDate> date,
-        Text title,
-        Text snippet,
-        String person,
-        Where where,
+        @JsonField(hidden = true) Text title,
+        @JsonField(hidden = true) Text snippet,
+        @JsonField(omitEmpty = true) String person,
+        @JsonField(inline = true) Where where,
         Match match,
-        boolean isCancelled) {
+        @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled) {
 
     /** Why it was found. */
     public enum Match {
@@ -43,6 +45,12 @@ public record SearchHit(
         public Text {
             highlights = List.copyOf(highlights);
         }
+
+        private List<List<Integer>> toPairs() {
+            return highlights.stream()
+                    .map(range -> List.of(range.start(), range.end()))
+                    .toList();
+        }
     }
 
     /**
@@ -51,8 +59,25 @@ public record SearchHit(
      * @param country ISO 3166-1 alpha-2
      * @param placeId of a derived place, and of the place that a note is attached to
      */
-    public record Where(String town, String country, String placeId) {
+    public record Where(
+            @JsonField(omitEmpty = true) String town,
+            @JsonField(omitEmpty = true) String country,
+            @JsonField(value = "place_id", omitEmpty = true) String placeId) {
         /** Unknown or not allowed. */
         public static final Where NONE = new Where("", "", "");
+    }
+
+    /** Gives the two texts their names in the API. */
+    @JsonField(inline = true)
+    Map<String, Object> describeTexts() {
+        return Map.of(
+                "title",
+                title.value(),
+                "title_highlights",
+                title.toPairs(),
+                "snippet",
+                snippet.value(),
+                "highlights",
+                snippet.toPairs());
     }
 }

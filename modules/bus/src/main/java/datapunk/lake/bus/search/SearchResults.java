@@ -1,6 +1,7 @@
 package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +19,18 @@ import java.util.Optional;
  * @param indexing whether some data is not in the word index yet
  */
 public record SearchResults(
-        List<SearchHit> hits,
+        @JsonField("results") List<SearchHit> hits,
         Optional<String> next,
         Counts counts,
         SearchRequest.Mode mode,
         String text,
         List<ParsedFilter> filters,
+
+        @JsonField(value = "unknown_operators", omitEmpty = true)
         List<String> unknownOperators,
+
         List<Correction> corrections,
-        Optional<String> notice,
+        @JsonField(omitEmpty = true) Optional<String> notice,
         boolean indexing)
         implements BusMessage {
     public SearchResults {
@@ -41,7 +45,11 @@ public record SearchResults(
      *
      * @param days the days that have a result, ascending
      */
-    public record Counts(long total, Map<String, Long> kinds, Map<Integer, Long> years, List<LocalDate> days) {
+    public record Counts(
+            @JsonField(hidden = true) long total,
+            Map<String, Long> kinds,
+            Map<Integer, Long> years,
+            @JsonField(hidden = true) List<LocalDate> days) {
         public Counts {
             kinds = Map.copyOf(kinds);
             years = Map.copyOf(years);
@@ -58,8 +66,17 @@ public record SearchResults(
      *     {@code ..} for an open end
      * @param span the words of the query that it replaces
      */
-    public record ParsedFilter(String type, String value, SearchHit.Range span) {}
+    public record ParsedFilter(
+            String type,
+            String value,
+            @JsonField(inline = true) SearchHit.Range span) {}
 
     /** A probable typo. */
     public record Correction(String word, String suggestion) {}
+
+    /** Counts all matches. */
+    @JsonField("total")
+    long countMatches() {
+        return counts.total();
+    }
 }

@@ -1,12 +1,14 @@
 package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import java.util.List;
 
 /** The progress of indexing for one account. */
 public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
 
     /** Zero only if everything committed is searchable in all enabled modes. */
+    @JsonField
     public long pending() {
         return words.pending() + meaning.pending();
     }
@@ -17,7 +19,10 @@ public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
      * @param pending an estimate of the records that are not indexed yet
      * @param problem why indexing has stopped, or empty
      */
-    public record Words(long indexed, long pending, String problem) {}
+    public record Words(
+            long indexed,
+            long pending,
+            @JsonField(omitEmpty = true) String problem) {}
 
     /**
      * Search by meaning.
@@ -28,7 +33,12 @@ public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
      * @param pending records that still need one; zero unless the state is {@code ON}
      */
     public record Meaning(
-            State state, String reason, String model, List<String> languages, long embedded, long pending) {
+            State state,
+            @JsonField(omitEmpty = true) String reason,
+            String model,
+            List<String> languages,
+            long embedded,
+            long pending) {
         public Meaning {
             languages = List.copyOf(languages);
         }

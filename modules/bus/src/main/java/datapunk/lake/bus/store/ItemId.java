@@ -1,5 +1,6 @@
 package datapunk.lake.bus.store;
 
+import datapunk.lake.bus.json.JsonValue;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.UUID;
  *
  * @param time UTC milliseconds, or {@link #NO_TIME}
  */
-public record ItemId(long time, UUID item) {
+public record ItemId(long time, UUID item) implements JsonValue {
     /** The time of an item that has none. */
     public static final long NO_TIME = Long.MAX_VALUE;
 
@@ -43,5 +44,10 @@ public record ItemId(long time, UUID item) {
                 .putLong(item.getMostSignificantBits())
                 .putLong(item.getLeastSignificantBits());
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+    }
+
+    @Override
+    public String toJson() {
+        return text();
     }
 }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.Owner;
@@ -130,7 +131,8 @@ public final class StoreApi {
     }
 
     /** Corrections were added, each under the id in the same place. @param deleted present for a deletion */
-    public record Corrected(List<UUID> ids, Optional<DeletionReport> deleted) implements BusMessage {
+    public record Corrected(
+            List<UUID> ids, @JsonField(omitEmpty = true) Optional<DeletionReport> deleted) implements BusMessage {
         public Corrected {
             ids = List.copyOf(ids);
         }

@@ -1,6 +1,5 @@
 package datapunk.lake.cluster.status;
 
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Archive;
 import datapunk.lake.bus.cluster.ClusterStatus.Etcd;
@@ -10,6 +9,7 @@ import datapunk.lake.bus.cluster.ClusterStatus.Problem;
 import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
 import datapunk.lake.bus.cluster.ClusterStatus.Slot;
 import datapunk.lake.bus.cluster.ClusterStatus.State;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.spec.Role;
 import datapunk.lake.cluster.status.Observation.Answers;
@@ -55,7 +55,7 @@ public record Assessment(Observation seen) {
     private Quorum quorum(List<Node> nodes) {
         String durability = seen.config()
                 .map(Assessment::durability)
-                .orElse(ClusterJson.code(seen.spec().durability()));
+                .orElse(RecordJson.toCode(seen.spec().durability()));
         long copies = nodes.stream()
                 .filter(node -> List.of(NodeRole.PRIMARY, NodeRole.SYNC_STANDBY, NodeRole.STANDBY)
                         .contains(node.role()))

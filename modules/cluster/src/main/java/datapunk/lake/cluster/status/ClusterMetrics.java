@@ -1,10 +1,10 @@
 package datapunk.lake.cluster.status;
 
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Node;
 import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
 import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
@@ -50,7 +50,7 @@ public final class ClusterMetrics {
                         "node",
                         node.name(),
                         "role",
-                        ClusterJson.code(role)));
+                        RecordJson.toCode(role)));
             }
             node.lagBytes()
                     .ifPresent(lag ->

@@ -1,7 +1,7 @@
 package datapunk.lake.cluster.status;
 
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus.Problem;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.cluster.setup.PatroniConfig;
 import datapunk.lake.cluster.spec.ClusterRules;
 import datapunk.lake.cluster.spec.Software;
@@ -20,7 +20,7 @@ final class UnsafeSettings {
     static List<Problem> of(Observation seen, String durability) {
         List<Problem> found = new ArrayList<>();
         String apply = CommandName.with("cluster apply");
-        String wanted = ClusterJson.code(seen.spec().durability());
+        String wanted = RecordJson.toCode(seen.spec().durability());
         if (!durability.equals(wanted)) {
             found.add(new Problem(
                     "durability-differs",

@@ -13,9 +13,9 @@ import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
@@ -90,10 +90,7 @@ public final class AccountRoutes {
     }
 
     private static void respond(Route route, Function<RoutingContext, Future<JsonObject>> action) {
-        route.handler(ctx -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            action.apply(ctx).compose(ctx::json).onFailure(ctx::fail);
-        });
+        route.handler(ctx -> Responses.reply(ctx, action.apply(ctx)));
     }
 
     private Future<JsonObject> list() {

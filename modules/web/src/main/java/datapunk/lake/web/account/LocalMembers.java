@@ -2,6 +2,7 @@ package datapunk.lake.web.account;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
@@ -11,7 +12,6 @@ import datapunk.lake.bus.store.audit.AuditApi;
 import datapunk.lake.bus.store.audit.AuditEvent;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.LedgerJson;
 import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.shards.KnownShards;
@@ -97,7 +97,7 @@ public final class LocalMembers {
                         new JsonObject()
                                 .put("code", code)
                                 .put("url", lake.url() + "/#invitation=" + code)
-                                .put("reach", LedgerJson.status(lake.reach()))
+                                .put("reach", RecordJson.toCode(lake.reach()))
                                 .put(
                                         "expires",
                                         status.invitationExpires()
@@ -120,7 +120,10 @@ public final class LocalMembers {
     private Future<JsonObject> count(Owner member) {
         return find(member)
                 .compose(status -> bus.ask(PurgeApi.COUNT, new PurgeApi.ForAccount(member))
-                        .compose(rows -> deletions.filesOf(member).countBytes().map(bytes -> json(rows, bytes)))
+                        .compose(rows -> deletions
+                                .filesOf(member)
+                                .countBytes()
+                                .map(bytes -> RecordJson.write(rows).put("uploadedBytes", bytes)))
                         .map(contents -> JsonObject.of("account", json(status), "contents", contents)));
     }
 
@@ -152,7 +155,7 @@ public final class LocalMembers {
                 .put("id", owner.shard())
                 .put("name", status.account().name())
                 .put("role", isAdministrator ? "administrator" : "member")
-                .put("state", LedgerJson.status(status.state()))
+                .put("state", RecordJson.toCode(status.state()))
                 .put("created", status.created().toString())
                 .put("lastUsed", status.lastUsed().map(Instant::toString).orElse(null))
                 .put(
@@ -163,17 +166,6 @@ public final class LocalMembers {
                                 .orElse(null))
                 .put("problem", deletions.problem(owner).orElse(null))
                 .put("shard", shards.current().self().orElse(null));
-    }
-
-    private static JsonObject json(PurgeApi.Contents rows, long uploadedBytes) {
-        return new JsonObject()
-                .put("points", rows.points())
-                .put("measurements", rows.measurements())
-                .put("items", rows.items())
-                .put("edits", rows.edits())
-                .put("imports", rows.imports())
-                .put("devices", rows.devices())
-                .put("uploadedBytes", uploadedBytes);
     }
 
     /** The member's own entry. The administrator's is made where the request arrives, which may be another shard. */

@@ -4,13 +4,13 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.alerts.AlertApi;
-import datapunk.lake.bus.alerts.AlertJson;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
@@ -31,34 +31,28 @@ public final class AlertRoutes {
     /** Adds the routes. */
     public static void add(Router router, Bus bus, Owner owner) {
         var ownerOnly = new OwnerOnly(owner);
-        respond(
-                router.get("/api/alerts").handler(ownerOnly),
-                _ -> bus.ask(AlertApi.READ, new AlertApi.ReadAlerts()).map(AlertJson::overview));
+        respond(router.get("/api/alerts").handler(ownerOnly), _ -> bus.ask(AlertApi.READ, new AlertApi.ReadAlerts()));
         respond(
                 router.post("/api/alerts/check").handler(ownerOnly),
-                _ -> bus.ask(AlertApi.CHECK, new AlertApi.CheckNow()).map(AlertJson::overview));
+                _ -> bus.ask(AlertApi.CHECK, new AlertApi.CheckNow()));
         respond(
                 router.patch("/api/alerts/rules/:rule")
                         .handler(JsonBody.receiver())
                         .handler(ownerOnly),
-                ctx -> bus.ask(AlertApi.CHANGE_RULE, ruleChange(ctx)).map(AlertJson::rule));
+                ctx -> bus.ask(AlertApi.CHANGE_RULE, ruleChange(ctx)));
         respond(
                 router.post("/api/alerts/receivers/:name/test").handler(ownerOnly),
-                ctx -> bus.ask(AlertApi.TEST, new AlertApi.TestReceiver(Params.path(ctx, "name")))
-                        .map(AlertJson::receiver));
+                ctx -> bus.ask(AlertApi.TEST, new AlertApi.TestReceiver(Params.path(ctx, "name"))));
         respond(
                 router.put("/api/alerts/:id/mute").handler(JsonBody.receiver()).handler(ownerOnly),
-                ctx -> bus.ask(AlertApi.MUTE, mute(ctx)).map(AlertJson::alert));
+                ctx -> bus.ask(AlertApi.MUTE, mute(ctx)));
         respond(
                 router.delete("/api/alerts/:id/mute").handler(ownerOnly),
-                ctx -> bus.ask(AlertApi.UNMUTE, new AlertApi.Unmute(id(ctx))).map(AlertJson::alert));
+                ctx -> bus.ask(AlertApi.UNMUTE, new AlertApi.Unmute(id(ctx))));
     }
 
-    private static void respond(Route route, Function<RoutingContext, Future<JsonObject>> answer) {
-        route.respond(ctx -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            return answer.apply(ctx);
-        });
+    private static void respond(Route route, Function<RoutingContext, Future<? extends Record>> answer) {
+        route.handler(ctx -> Responses.reply(ctx, answer.apply(ctx).map(RecordJson::write)));
     }
 
     private static AlertApi.ChangeRule ruleChange(RoutingContext ctx) {

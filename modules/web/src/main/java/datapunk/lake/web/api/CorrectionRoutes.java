@@ -2,6 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.audit.AuditAction;
@@ -48,13 +49,10 @@ public final class CorrectionRoutes {
         bus.ask(StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options))
                 .onSuccess(done -> {
                     ctx.response().setStatusCode(201);
-                    JsonObject answer = new JsonObject()
-                            .put("ids", done.ids().stream().map(UUID::toString).toList());
-                    done.deleted().ifPresent(deleted -> answer.put("deleted", DeletionRoutes.json(deleted)));
                     if (corrections.getFirst() instanceof Correction.Delete) {
                         Audit.record(bus, ctx, Caller.of(ctx).owner(), AuditAction.PERIOD_DELETED, "");
                     }
-                    ctx.json(answer);
+                    ctx.json(RecordJson.write(done));
                     if (done.deleted().isPresent()) { // uploads are deleted only after their media are saved
                         bus.ask(
                                         MediaApi.WAKE,

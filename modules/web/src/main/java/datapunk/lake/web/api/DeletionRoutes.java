@@ -2,28 +2,22 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.deletion.DeletionApi.Options;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
-import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.response.Responses;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The preview of a deletion, and the JSON that it shares with the deletion itself. */
 final class DeletionRoutes {
@@ -49,21 +43,15 @@ final class DeletionRoutes {
         }
         Owner owner = Caller.of(ctx).owner();
         var preview = new DeletionApi.Preview(owner, (Delete) CorrectionJson.read(deletion), options(deletion));
-        bus.ask(DeletionApi.PREVIEW, preview, Responses.scopeOf(ctx))
-                .onComplete(report -> send(ctx, json(report)), ctx::fail);
+        Responses.reply(
+                ctx,
+                bus.ask(DeletionApi.PREVIEW, preview, Responses.scopeOf(ctx)).map(RecordJson::write));
     }
 
     private void zone(RoutingContext ctx) {
         String text = new Params(ctx.queryParams()).text("time").orElse("");
-        bus.ask(DeletionApi.FIND_ZONE, new DeletionApi.FindZone(Caller.of(ctx).owner(), localTime(text)))
-                .onComplete(
-                        found -> send(
-                                ctx,
-                                new JsonObject()
-                                        .put(
-                                                "zone",
-                                                found.zone().map(ZoneId::getId).orElse(null))),
-                        ctx::fail);
+        var request = new DeletionApi.FindZone(Caller.of(ctx).owner(), localTime(text));
+        Responses.reply(ctx, bus.ask(DeletionApi.FIND_ZONE, request).map(RecordJson::write));
     }
 
     private static LocalDateTime localTime(String text) {
@@ -78,11 +66,6 @@ final class DeletionRoutes {
         throw Params.malformed(
                 "time",
                 "must be a local time such as 2020-01-02T18:30, in the years " + FIRST_YEAR + " to " + LAST_YEAR + ".");
-    }
-
-    private static void send(RoutingContext ctx, JsonObject body) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        ctx.json(body);
     }
 
     /** Reads the options of a deletion; fault {@code correction-malformed}. */
@@ -103,30 +86,5 @@ final class DeletionRoutes {
 
     private static RuntimeException malformed(String why) {
         return Fault.user("correction-malformed", "Invalid deletion: " + why).exception();
-    }
-
-    static JsonArray json(List<DeletionReport.AffectedFile> affected) {
-        var files = new JsonArray();
-        for (var file : affected) {
-            files.add(new JsonObject()
-                    .put("name", file.name())
-                    .put("bytes", file.bytes())
-                    .put("contents", new JsonObject(new TreeMap<>(file.contents())))
-                    .put("locationOnly", file.locationOnly())
-                    .put("action", file.action().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-        }
-        return files;
-    }
-
-    static JsonObject json(DeletionReport report) {
-        return new JsonObject()
-                .put("observations", report.observations())
-                .put("originals", new JsonArray(report.originals()))
-                .put("start", Instant.ofEpochMilli(report.period().start()).toString())
-                .put("end", Instant.ofEpochMilli(report.period().end()).toString())
-                .put("zone", report.zone().map(ZoneId::getId).orElse(null))
-                .put("removed", new JsonObject(new TreeMap<>(report.removed())))
-                .put("redacted", new JsonObject(new TreeMap<>(report.redacted())))
-                .put("files", json(report.files()));
     }
 }

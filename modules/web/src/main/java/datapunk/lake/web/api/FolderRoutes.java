@@ -6,21 +6,15 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.FolderApi;
 import datapunk.lake.bus.ingest.FolderApi.LeaveFolder;
 import datapunk.lake.bus.ingest.FolderApi.ListWatched;
-import datapunk.lake.bus.ingest.FolderApi.NewFile;
 import datapunk.lake.bus.ingest.FolderApi.WatchFolder;
-import datapunk.lake.bus.ingest.FolderApi.WatchedFolder;
-import datapunk.lake.bus.ingest.FolderApi.WatchedFolders;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.time.Instant;
-import java.util.List;
 
 /** Lists the folders whose new files are imported by themselves, adds and removes them. */
 public final class FolderRoutes {
@@ -59,44 +53,8 @@ public final class FolderRoutes {
 
     /** Answers with all folders after a change. */
     private void send(RoutingContext ctx, Future<Done> change) {
-        change.compose(_ ->
-                        bus.ask(FolderApi.LIST, new ListWatched(Caller.of(ctx).owner())))
-                .compose(folders -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json(folders));
-                })
-                .onFailure(ctx::fail);
-    }
-
-    private static JsonObject json(WatchedFolders watched) {
-        return new JsonObject()
-                .put(
-                        "folders",
-                        array(watched.folders().stream().map(FolderRoutes::json).toList()));
-    }
-
-    private static JsonObject json(WatchedFolder folder) {
-        return new JsonObject()
-                .put("path", folder.path())
-                .put(
-                        "without",
-                        array(folder.without().stream()
-                                .sorted()
-                                .map(KindGroup::code)
-                                .toList()))
-                .put(
-                        "files",
-                        array(folder.files().stream().map(FolderRoutes::json).toList()));
-    }
-
-    private static JsonObject json(NewFile file) {
-        return new JsonObject()
-                .put("path", file.path())
-                .put("state", LedgerJson.status(file.state()))
-                .put("at", Instant.ofEpochMilli(file.at()).toString());
-    }
-
-    private static JsonArray array(List<?> items) {
-        return new JsonArray(items);
+        var request = new ListWatched(Caller.of(ctx).owner());
+        Responses.reply(
+                ctx, change.compose(_ -> bus.ask(FolderApi.LIST, request)).map(RecordJson::write));
     }
 }

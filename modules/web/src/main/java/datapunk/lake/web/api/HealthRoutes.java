@@ -1,6 +1,7 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Health;
 import datapunk.lake.bus.monitor.MonitorApi.PartHealth;
@@ -11,9 +12,9 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -33,10 +34,7 @@ public final class HealthRoutes {
 
     /** Adds the routes that need no sign-in; callers for whom {@code signedIn} succeeds get more detail. */
     public void addPublic(Router router, Function<RoutingContext, Future<Caller>> signedIn) {
-        router.get("/health/live").handler(ctx -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(new JsonObject().put("status", "up"));
-        });
+        router.get("/health/live").handler(ctx -> Responses.reply(ctx, JsonObject.of("status", "up")));
         router.get("/health/ready").handler(ctx -> ready(ctx, signedIn.apply(ctx)));
     }
 
@@ -60,10 +58,7 @@ public final class HealthRoutes {
     }
 
     private void show(RoutingContext ctx) {
-        health().onSuccess(health -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(json(health, Caller.of(ctx)));
-        });
+        Responses.reply(ctx, health().map(health -> json(health, Caller.of(ctx))));
     }
 
     private void rebuild(RoutingContext ctx) {
@@ -82,16 +77,7 @@ public final class HealthRoutes {
 
     /** The details name servers, folders and other accounts. */
     private JsonObject json(Health health, Caller caller) {
-        var parts = new JsonArray();
-        for (PartHealth part : caller.owner().equals(owner) ? health.parts() : List.<PartHealth>of()) {
-            parts.add(new JsonObject()
-                    .put("name", part.name())
-                    .put("status", LedgerJson.status(part.status()))
-                    .put("detail", part.detail()));
-        }
-        return new JsonObject()
-                .put("status", LedgerJson.status(health.status()))
-                .put("parts", parts);
+        return RecordJson.write(caller.owner().equals(owner) ? health : new Health(health.status(), List.of()));
     }
 
     private void metrics(RoutingContext ctx) {

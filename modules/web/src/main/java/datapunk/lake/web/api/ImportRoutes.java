@@ -13,6 +13,7 @@ import datapunk.lake.bus.ingest.IngestApi.RereadImport;
 import datapunk.lake.bus.ingest.IngestApi.ResumeImport;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.ingest.IngestApi.UndoImport;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.ListImports;
 import datapunk.lake.bus.store.StoreApi.ReadImport;
@@ -145,7 +146,7 @@ public final class ImportRoutes {
     private void sendStarted(RoutingContext ctx, Future<ImportStarted> starting) {
         send(ctx, 202, starting.map(started -> {
             ctx.response().putHeader(HttpHeaders.LOCATION, "/api/imports/" + started.id());
-            return new JsonObject().put("id", started.id().toString());
+            return RecordJson.write(started);
         }));
     }
 
@@ -164,9 +165,7 @@ public final class ImportRoutes {
                 bus.ask(IngestApi.UNDO, new UndoImport(Caller.of(ctx).owner(), id(ctx)))
                         .compose(undone -> uploads.forgetDeleted(Caller.of(ctx).owner())
                                 .transform(forgotten -> Future.succeededFuture(undone)))
-                        .map(undone -> new JsonObject()
-                                .put("id", undone.id().toString())
-                                .put("removed", undone.removed())));
+                        .map(RecordJson::write));
     }
 
     private void cancel(RoutingContext ctx) {
@@ -219,7 +218,7 @@ public final class ImportRoutes {
                 params.text("path"),
                 params.integer("offset", 0, 0, Integer.MAX_VALUE),
                 params.integer("limit", 100, 1, 1_000));
-        send(ctx, 200, bus.ask(StoreApi.READ_REJECTS, asked).map(LedgerJson::of));
+        send(ctx, 200, bus.ask(StoreApi.READ_REJECTS, asked).map(RecordJson::write));
     }
 
     /** The id of an import in the path. */

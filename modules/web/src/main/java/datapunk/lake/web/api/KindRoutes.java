@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
@@ -69,15 +70,10 @@ public final class KindRoutes {
             throw Params.malformed("attachments", "applies only to chats.");
         }
         bus.ask(IngestApi.REMOVE_KINDS, new RemoveKinds(owner, id, kinds))
-                .map(done -> JsonObject.of(
-                        "removed",
-                        done.removed(),
-                        "imports",
-                        new JsonArray(
-                                done.imports().stream().map(UUID::toString).toList())))
+                .map(RecordJson::write)
                 .compose(reply -> isChats
                         ? bus.ask(RemovalApi.CHAT_FILES, new RemovalApi.ChatFiles(owner, id, attachments))
-                                .map(files -> reply.put("attachments", RemovalRoutes.json(files)))
+                                .map(files -> reply.put("attachments", RecordJson.write(files)))
                         : Future.succeededFuture(reply))
                 .compose(reply -> GenerationHeader.writeLatest(ctx, bus, owner).compose(_ -> ctx.json(reply)))
                 .onFailure(ctx::fail);

@@ -1,13 +1,11 @@
 package datapunk.lake.web.api;
 
-import datapunk.lake.bus.ingest.IngestApi.RereadableImport;
 import datapunk.lake.bus.ingest.IngestApi.RereadableImports;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.StoreApi.Imports;
-import datapunk.lake.bus.store.StoreApi.Reject;
-import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,7 +13,6 @@ import java.time.Instant;
 import java.util.AbstractList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -48,7 +45,7 @@ public final class LedgerJson {
         long end = ledger.finished().orElse(Math.max(now, ledger.started()));
         var json = new JsonObject()
                 .put("id", ledger.id().toString())
-                .put("status", status(ledger.status()))
+                .put("status", RecordJson.toCode(ledger.status()))
                 .put("sample", ledger.sample())
                 .put("started", Instant.ofEpochMilli(ledger.started()).toString())
                 .put(
@@ -81,13 +78,8 @@ public final class LedgerJson {
         }));
     }
 
-    /** A status in lower case. */
-    public static String status(Enum<?> status) {
-        return status.name().toLowerCase(Locale.ROOT);
-    }
-
     /** Adds the counts to an object. */
-    public static void put(JsonObject json, Counts counts) {
+    private static void put(JsonObject json, Counts counts) {
         json.put("read", counts.read())
                 .put("stored", counts.stored())
                 .put("duplicate", counts.duplicate())
@@ -99,7 +91,7 @@ public final class LedgerJson {
         var json = new JsonObject()
                 .put("path", line.path())
                 .put("format", line.format())
-                .put("status", status(line.status()));
+                .put("status", RecordJson.toCode(line.status()));
         put(json, line.counts());
         var elements = new TreeMap<>(line.elements());
         Long repeated = elements.remove(Ledger.REPEATED_FIXES);
@@ -151,29 +143,7 @@ public final class LedgerJson {
     }
 
     static JsonObject of(RereadableImports found) {
-        var imports = new JsonArray();
-        int files = 0;
-        for (RereadableImport one : found.imports()) {
-            files += one.paths().size();
-            imports.add(new JsonObject()
-                    .put("id", one.id().toString())
-                    .put("paths", new JsonArray(one.paths()))
-                    .put("available", one.available())
-                    .put("missing", new JsonArray(one.missing())));
-        }
-        return new JsonObject().put("files", files).put("imports", imports);
-    }
-
-    static JsonObject of(Rejects page) {
-        var rejects = new JsonArray();
-        for (Reject r : page.rejects()) {
-            rejects.add(new JsonObject()
-                    .put("path", r.path())
-                    .put("reason", r.reason())
-                    .put("field", r.field())
-                    .put("position", r.position())
-                    .put("fragment", r.fragment()));
-        }
-        return new JsonObject().put("rejects", rejects).put("total", page.total());
+        int files = found.imports().stream().mapToInt(one -> one.paths().size()).sum();
+        return JsonObject.of("files", files).mergeIn(RecordJson.write(found));
     }
 }

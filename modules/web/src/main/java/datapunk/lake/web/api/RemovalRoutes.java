@@ -2,25 +2,22 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
-import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
-import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.bus.store.removal.RemovalApi.Selection;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -115,55 +112,13 @@ public record RemovalRoutes(Bus bus) {
                 Caller.of(ctx).owner(),
                 params.integer("offset", 0, 0, Integer.MAX_VALUE),
                 params.integer("limit", 100, 1, MAX_PAGE));
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        bus.ask(RemovalApi.LIST, request)
-                .compose(page -> ctx.json(JsonObject.of("items", json(page.items()), "total", page.total())))
-                .onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(RemovalApi.LIST, request).map(RecordJson::write));
     }
 
     private void send(RoutingContext ctx, Future<Outcome> outcome) {
         outcome.compose(done -> GenerationHeader.writeLatest(
                                 ctx, bus, Caller.of(ctx).owner())
-                        .compose(_ -> ctx.json(JsonObject.of(
-                                "items",
-                                json(done.items()),
-                                "files",
-                                DeletionRoutes.json(done.files()),
-                                "attachments",
-                                json(done.attachments())))))
+                        .compose(_ -> ctx.json(RecordJson.write(done))))
                 .onFailure(ctx::fail);
-    }
-
-    static JsonObject json(Attachments files) {
-        return JsonObject.of(
-                "deleted",
-                files.deleted(),
-                "kept",
-                files.kept(),
-                "shared",
-                files.shared(),
-                "keptIds",
-                new JsonArray(files.keptIds().stream().map(ItemId::text).toList()));
-    }
-
-    private static JsonArray json(List<Removed> items) {
-        return new JsonArray(items.stream()
-                .map(item -> new JsonObject()
-                        .put(
-                                "id",
-                                item.isConversation()
-                                        ? item.id().item().toString()
-                                        : item.id().text())
-                        .put("conversation", item.isConversation())
-                        .put("kind", item.kind())
-                        .put("title", item.title())
-                        .put(
-                                "time",
-                                item.id().hasTime()
-                                        ? Instant.ofEpochMilli(item.id().time()).toString()
-                                        : null)
-                        .put("deleted", item.deleted())
-                        .put("removed", item.at().truncatedTo(ChronoUnit.MILLIS).toString()))
-                .toList());
     }
 }

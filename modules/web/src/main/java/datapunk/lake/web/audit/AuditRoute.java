@@ -10,7 +10,7 @@ import datapunk.lake.bus.store.audit.AuditCode;
 import datapunk.lake.bus.store.audit.AuditEvent;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
-import io.vertx.core.http.HttpHeaders;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -42,11 +42,7 @@ public record AuditRoute(Bus bus) {
                 params.text("category").map(AuditRoute::parseCategory),
                 params.text("after").map(AuditRoute::parseCursor),
                 params.integer("limit", DEFAULT_PAGE, 1, MAX_PAGE));
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        bus.ask(AuditApi.LIST, request)
-                .map(AuditRoute::toJson)
-                .compose(ctx::json)
-                .onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(AuditApi.LIST, request).map(AuditRoute::toJson));
     }
 
     private static Category parseCategory(String code) {

@@ -7,7 +7,7 @@ import datapunk.lake.bus.store.KeyApi.ApiKey;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.http.HttpHeaders;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -52,7 +52,7 @@ public final class KeyRoutes {
         bus.ask(KeyApi.LIST, new KeyApi.ListKeys(Caller.of(ctx).owner()))
                 .map(all ->
                         new JsonArray(all.keys().stream().map(KeyRoutes::json).toList()))
-                .onComplete(keys -> send(ctx, 200, JsonObject.of("keys", keys)), ctx::fail);
+                .onComplete(keys -> Responses.reply(ctx, JsonObject.of("keys", keys)), ctx::fail);
     }
 
     private void create(RoutingContext ctx) {
@@ -69,7 +69,8 @@ public final class KeyRoutes {
                 readExpiry(body));
         bus.ask(KeyApi.CREATE, request)
                 .onSuccess(key -> Audit.record(bus, ctx, request.owner(), AuditAction.API_KEY_CREATED, key.name()))
-                .onComplete(key -> send(ctx, 201, json(key).put("key", secret)), ctx::fail);
+                .onSuccess(_ -> ctx.response().setStatusCode(201))
+                .onComplete(key -> Responses.reply(ctx, json(key).put("key", secret)), ctx::fail);
     }
 
     private void revoke(RoutingContext ctx) {
@@ -147,10 +148,5 @@ public final class KeyRoutes {
                         key.expires()
                                 .filter(time -> !time.isAfter(Instant.now()))
                                 .isPresent());
-    }
-
-    private static void send(RoutingContext ctx, int status, JsonObject json) {
-        ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        ctx.json(json);
     }
 }

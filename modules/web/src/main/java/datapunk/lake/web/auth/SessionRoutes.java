@@ -2,22 +2,20 @@ package datapunk.lake.web.auth;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.SessionApi.CreateCode;
 import datapunk.lake.bus.store.SessionApi.EndSessions;
 import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
-import datapunk.lake.bus.store.SessionApi.Session;
-import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.AsyncResult;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -67,12 +65,12 @@ public final class SessionRoutes {
         var account = new JsonObject()
                 .put("id", caller.owner().shard())
                 .put("name", caller.account().name());
-        send(
+        Responses.reply(
                 ctx,
-                Future.succeededFuture(new JsonObject()
+                new JsonObject()
                         .put("account", account)
                         .put("open", access.isOpen())
-                        .put("version", version)));
+                        .put("version", version));
     }
 
     private void signIn(RoutingContext ctx) {
@@ -83,7 +81,7 @@ public final class SessionRoutes {
                 Token.of(secret).hex(),
                 BrowserName.of(ctx.request().getHeader(HttpHeaders.USER_AGENT)),
                 Token.of(accessToken).hex());
-        send(
+        Responses.reply(
                 ctx,
                 bus.ask(SessionApi.OPEN, asked)
                         .andThen(result -> record(ctx, result))
@@ -140,7 +138,7 @@ public final class SessionRoutes {
         }
         String code = Token.randomCode();
         var asked = new CreateCode(caller.owner(), Token.of(code).hex(), CODE_VALIDITY);
-        send(
+        Responses.reply(
                 ctx,
                 bus.ask(SessionApi.CREATE_CODE, asked)
                         .map(new JsonObject().put("code", code).put("seconds", CODE_VALIDITY.toSeconds())));
@@ -153,7 +151,7 @@ public final class SessionRoutes {
         var asked = new SessionApi.CreateHandover(
                 caller.secretHash().orElse(""),
                 new CreateCode(caller.owner(), Token.of(code).hex(), HANDOVER_VALIDITY));
-        send(
+        Responses.reply(
                 ctx,
                 bus.ask(SessionApi.CREATE_HANDOVER, asked)
                         .map(JsonObject.of("code", code, "seconds", HANDOVER_VALIDITY.toSeconds())));
@@ -162,28 +160,7 @@ public final class SessionRoutes {
     private void list(RoutingContext ctx) {
         Caller caller = Caller.of(ctx);
         var asked = new ListSessions(caller.owner(), caller.secretHash().orElse(""));
-        send(ctx, bus.ask(SessionApi.LIST, asked).map(SessionRoutes::json));
-    }
-
-    private static JsonObject json(Sessions sessions) {
-        var all = new JsonArray();
-        for (Session session : sessions.sessions()) {
-            all.add(new JsonObject()
-                    .put("id", session.id().toString())
-                    .put("browser", session.browser())
-                    .put("created", session.created().toString())
-                    .put("used", session.used().toString())
-                    .put("current", session.current()));
-        }
-        return new JsonObject().put("sessions", all);
-    }
-
-    private static void send(RoutingContext ctx, Future<JsonObject> answer) {
-        answer.compose(json -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
-                })
-                .onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(SessionApi.LIST, asked).map(RecordJson::write));
     }
 
     /** The token or code in the body of a sign-in; fault {@code body-malformed}. */

@@ -4,15 +4,14 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.CacheApi.ExplainAnswer;
 import datapunk.lake.bus.cache.CacheApi.ReadCacheStatus;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonObject;
+import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
@@ -43,7 +42,7 @@ public final class CacheRoutes {
     }
 
     private void show(RoutingContext ctx) {
-        send(ctx, bus.ask(CacheApi.STATUS, new ReadCacheStatus()).map(CacheJson::of));
+        Responses.reply(ctx, bus.ask(CacheApi.STATUS, new ReadCacheStatus()).map(RecordJson::write));
     }
 
     private void why(RoutingContext ctx) {
@@ -52,24 +51,16 @@ public final class CacheRoutes {
                 .orElseThrow(() -> Params.malformed(
                         "path", "is missing. Use the path of a tile or query, such as /api/tiles/5/16/10.mvt."));
         var asked = new ExplainAnswer(QuestionRoutes.question(Caller.of(ctx).owner(), path));
-        send(ctx, bus.ask(CacheApi.EXPLAIN, asked).map(CacheJson::of));
+        Responses.reply(ctx, bus.ask(CacheApi.EXPLAIN, asked).map(RecordJson::write));
     }
 
     private void configure(RoutingContext ctx) {
         var asked = RegionChangeParser.of(Params.path(ctx, "name"), ctx.body().buffer());
-        send(ctx, bus.ask(CacheApi.CONFIGURE, asked).map(CacheJson::of));
+        Responses.reply(ctx, bus.ask(CacheApi.CONFIGURE, asked).map(RecordJson::write));
     }
 
     private void switchWarmer(RoutingContext ctx) {
         var asked = RegionChangeParser.warmer(ctx.body().buffer());
-        send(ctx, bus.ask(CacheApi.SWITCH_WARMER, asked).map(CacheJson::of));
-    }
-
-    private static void send(RoutingContext ctx, Future<JsonObject> answer) {
-        answer.compose(json -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
-                })
-                .onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(CacheApi.SWITCH_WARMER, asked).map(RecordJson::write));
     }
 }

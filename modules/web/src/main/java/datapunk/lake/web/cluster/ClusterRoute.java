@@ -3,11 +3,11 @@ package datapunk.lake.web.cluster;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.cluster.ClusterApi;
-import datapunk.lake.bus.cluster.ClusterJson;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 
@@ -17,11 +17,9 @@ public final class ClusterRoute {
 
     /** Adds the route. */
     public static void add(Router router, Bus bus, Owner owner) {
-        router.get("/api/cluster").handler(new OwnerOnly(owner)).respond(ctx -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            return bus.ask(ClusterApi.STATUS, new ClusterApi.ReadCluster())
-                    .map(ClusterJson::of)
-                    .recover(ClusterRoute::singleMachine);
+        router.get("/api/cluster").handler(new OwnerOnly(owner)).handler(ctx -> {
+            var status = bus.ask(ClusterApi.STATUS, new ClusterApi.ReadCluster());
+            Responses.reply(ctx, status.map(RecordJson::write).recover(ClusterRoute::singleMachine));
         });
     }
 

@@ -1,8 +1,8 @@
 package datapunk.lake.web.devices;
 
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.model.live.App;
-import datapunk.lake.web.api.LedgerJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -96,7 +96,7 @@ final class AppSetup {
     }
 
     static JsonObject of(PhoneAddress address) {
-        return JsonObject.of("url", address.url().toString(), "reach", LedgerJson.status(address.reach()));
+        return JsonObject.of("url", address.url().toString(), "reach", RecordJson.toCode(address.reach()));
     }
 
     private JsonObject overHttp(App app) {

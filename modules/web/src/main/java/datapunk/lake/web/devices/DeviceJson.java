@@ -1,7 +1,7 @@
 package datapunk.lake.web.devices;
 
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.Peers;
-import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceStatus;
@@ -52,7 +52,7 @@ final class DeviceJson {
                 .put("silent", status.isSilent(now))
                 .put("position", status.position().map(DeviceJson::position).orElse(null))
                 .put("battery", status.battery().map(DeviceJson::battery).orElse(null))
-                .put("counts", counts(status.counts()));
+                .put("counts", RecordJson.write(status.counts()));
     }
 
     /** The shard whose address a device has last used, unless that is this one. It has no URL once it is removed. */
@@ -82,17 +82,8 @@ final class DeviceJson {
                 .put("first", time(journal.first()))
                 .put("last", time(journal.last()))
                 .put("messages", journal.messages())
-                .put("counts", counts(journal.counts()))
+                .put("counts", RecordJson.write(journal.counts()))
                 .put("rejects", LedgerJson.reasons(journal.rejects()));
-    }
-
-    static JsonObject of(JournalApi.Quarantined reject) {
-        return new JsonObject()
-                .put("received", time(reject.received()))
-                .put("index", reject.index())
-                .put("reason", reject.reason())
-                .put("field", reject.field())
-                .put("fragment", reject.fragment());
     }
 
     private static JsonObject position(Position position) {
@@ -108,12 +99,6 @@ final class DeviceJson {
 
     private static JsonObject battery(DeviceStatus.Battery battery) {
         return new JsonObject().put("time", time(battery.time())).put("percent", Math.round(battery.percent()));
-    }
-
-    private static JsonObject counts(Ledger.Counts counts) {
-        var json = new JsonObject();
-        LedgerJson.put(json, counts);
-        return json;
     }
 
     private static @Nullable String time(OptionalLong millis) {

@@ -3,6 +3,7 @@ package datapunk.lake.web.devices;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.LiveApi;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceKeys;
@@ -13,6 +14,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -78,10 +80,7 @@ public final class DeviceRoutes {
     }
 
     private static Handler<RoutingContext> answer(int status, Function<RoutingContext, Future<JsonObject>> work) {
-        return ctx -> work.apply(ctx).onFailure(ctx::fail).onSuccess(json -> {
-            ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(json);
-        });
+        return ctx -> Responses.reply(ctx, status, work.apply(ctx));
     }
 
     private Future<JsonObject> list(RoutingContext ctx) {
@@ -162,8 +161,7 @@ public final class DeviceRoutes {
         return bus.ask(
                         JournalApi.QUARANTINE,
                         new JournalApi.ReadQuarantine(owner(ctx), id(ctx), day(ctx), offset, limit))
-                .map(page -> JsonObject.of(
-                        "rejects", page.rejects().stream().map(DeviceJson::of).toList(), "total", page.total()));
+                .map(RecordJson::write);
     }
 
     private Future<JsonObject> reread(RoutingContext ctx) {

@@ -2,6 +2,7 @@ package datapunk.lake.web.diagnostics;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
@@ -50,7 +51,7 @@ public final class DiagnosticsRoutes {
 
     private Future<JsonObject> level(RoutingContext ctx, Optional<String> level) {
         return uncached(ctx, bus.ask(DiagnosticsApi.LOG_LEVEL, new DiagnosticsApi.SetLogLevel(level)))
-                .map(current -> JsonObject.of("level", current.level()));
+                .map(RecordJson::write);
     }
 
     private void profile(RoutingContext ctx) {

@@ -90,12 +90,12 @@ public final class ExportRoutes {
             ExportLinks.Permit permit = newPermit(ctx);
             recent.requireRoom(permit.owner());
             links.seal(permit)
-                    .onSuccess(link ->
-                            send(ctx, JsonObject.of("id", permit.id().toString(), "url", "/api/export?link=" + link)))
+                    .onSuccess(link -> Responses.reply(
+                            ctx, JsonObject.of("id", permit.id().toString(), "url", "/api/export?link=" + link)))
                     .onFailure(ctx::fail);
         });
         router.get("/api/export/progress")
-                .handler(ctx -> send(
+                .handler(ctx -> Responses.reply(
                         ctx,
                         JsonObject.of(
                                 "exports",
@@ -106,11 +106,6 @@ public final class ExportRoutes {
 
     private static ExportLinks.Permit newPermit(RoutingContext ctx) {
         return new ExportLinks.Permit(Caller.of(ctx).owner(), Caller.of(ctx).secretHash(), UUID.randomUUID());
-    }
-
-    private static void send(RoutingContext ctx, JsonObject json) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        ctx.json(json);
     }
 
     private Future<?> requireSignedIn(ExportLinks.Permit permit) {

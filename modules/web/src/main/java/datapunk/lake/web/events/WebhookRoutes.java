@@ -2,6 +2,7 @@ package datapunk.lake.web.events;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.live.Webhook;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.bus.store.live.WebhookApi.ListWebhooks;
@@ -13,8 +14,8 @@ import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -50,9 +51,8 @@ public final class WebhookRoutes {
     }
 
     private void list(RoutingContext ctx) {
-        send(
+        Responses.reply(
                 ctx,
-                200,
                 bus.ask(WebhookApi.LIST, new ListWebhooks(Caller.of(ctx).owner()))
                         .map(all -> JsonObject.of(
                                 "webhooks",
@@ -64,7 +64,7 @@ public final class WebhookRoutes {
         URI url = Targets.url(body.getValue("url") instanceof String text ? text.strip() : "");
         var hook = new Webhook(
                 Caller.of(ctx).owner(), UUID.randomUUID(), url, Signature.newSecret(), FilterParser.of(body));
-        send(
+        Responses.reply(
                 ctx,
                 201,
                 client.check(hook)
@@ -92,7 +92,7 @@ public final class WebhookRoutes {
                 .compose(found ->
                         client.post(found.webhook(), "test_" + UUID.randomUUID(), JsonObject.of("type", "test")))
                 .compose(posted -> bus.ask(WebhookApi.NOTE_TEST, new WebhookTested(id, posted.result())));
-        send(ctx, 200, tested.map(WebhookRoutes::json));
+        Responses.reply(ctx, tested.map(WebhookRoutes::json));
     }
 
     private void remove(RoutingContext ctx) {
@@ -107,14 +107,6 @@ public final class WebhookRoutes {
         } catch (IllegalArgumentException e) {
             throw Params.malformed("id", "must be a webhook ID from GET /api/webhooks.");
         }
-    }
-
-    private static void send(RoutingContext ctx, int status, Future<JsonObject> answer) {
-        answer.compose(json -> {
-                    ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
-                })
-                .onFailure(ctx::fail);
     }
 
     private static JsonObject json(WebhookStatus status) {
@@ -133,13 +125,7 @@ public final class WebhookRoutes {
         if (status.failures() > 0) {
             json.put("nextAttempt", Instant.ofEpochMilli(status.due()).toString());
         }
-        status.last()
-                .ifPresent(last -> json.put(
-                        "last",
-                        new JsonObject()
-                                .put("at", Instant.ofEpochMilli(last.at()).toString())
-                                .put("outcome", last.outcome())
-                                .put("status", last.status())));
+        status.last().ifPresent(last -> json.put("last", RecordJson.write(last)));
         return json;
     }
 }

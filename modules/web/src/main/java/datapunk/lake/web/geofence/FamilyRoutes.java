@@ -7,8 +7,8 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -61,17 +61,16 @@ public final class FamilyRoutes {
 
     private static void send(RoutingContext ctx, Future<FamilyApi.Family> found) {
         Owner caller = Caller.of(ctx).owner();
-        found.compose(family -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(new JsonObject()
-                            .put("sharing", family.sharing())
-                            .put("device", family.device().orElse(null))
-                            .put(
-                                    "members",
-                                    family.members().stream()
-                                            .map(member -> describe(member, caller))
-                                            .toList()));
-                })
+        found.compose(family -> Responses.reply(
+                        ctx,
+                        new JsonObject()
+                                .put("sharing", family.sharing())
+                                .put("device", family.device().orElse(null))
+                                .put(
+                                        "members",
+                                        family.members().stream()
+                                                .map(member -> describe(member, caller))
+                                                .toList())))
                 .onFailure(ctx::fail);
     }
 

@@ -9,11 +9,12 @@ import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.indexes.IndexesApi.JobId;
 import datapunk.lake.bus.indexes.IndexesApi.StartJob;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.Future;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -35,28 +36,24 @@ public final class IndexRoutes {
         var ownerOnly = new OwnerOnly(owner);
         router.get("/api/indexes")
                 .handler(ownerOnly)
-                .handler(ctx -> respond(
+                .handler(ctx -> Responses.reply(
                         ctx,
-                        bus.ask(IndexesApi.LIST, new IndexesApi.ListIndexes()).map(IndexJson::overview)));
+                        bus.ask(IndexesApi.LIST, new IndexesApi.ListIndexes()).map(RecordJson::write)));
         router.post(JOBS).handler(JsonBody.receiver()).handler(ownerOnly).handler(ctx -> start(ctx, bus));
         router.get(JOBS + "/:id").handler(ownerOnly).handler(ctx -> job(ctx, bus, IndexesApi.READ_JOB));
         router.delete(JOBS + "/:id").handler(ownerOnly).handler(ctx -> job(ctx, bus, IndexesApi.CANCEL));
     }
 
     private static void start(RoutingContext ctx, Bus bus) {
-        respond(ctx, bus.ask(IndexesApi.START, request(JsonBody.of(ctx))).map(job -> {
-            ctx.response().setStatusCode(202).putHeader(HttpHeaders.LOCATION, JOBS + "/" + job.id());
-            return IndexJson.job(job);
-        }));
+        Responses.reply(
+                ctx, bus.ask(IndexesApi.START, request(JsonBody.of(ctx))).map(job -> {
+                    ctx.response().setStatusCode(202).putHeader(HttpHeaders.LOCATION, JOBS + "/" + job.id());
+                    return RecordJson.write(job);
+                }));
     }
 
     private static void job(RoutingContext ctx, Bus bus, Call<JobId, IndexJob> call) {
-        respond(ctx, bus.ask(call, new JobId(Params.path(ctx, "id"))).map(IndexJson::job));
-    }
-
-    private static void respond(RoutingContext ctx, Future<JsonObject> response) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        response.onSuccess(ctx::json).onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(call, new JobId(Params.path(ctx, "id"))).map(RecordJson::write));
     }
 
     private static StartJob request(JsonObject body) {
@@ -66,7 +63,7 @@ public final class IndexRoutes {
             }
         }
         Action action = Stream.of(Action.values())
-                .filter(one -> IndexJson.code(one).equals(body.getValue("action")))
+                .filter(one -> RecordJson.toCode(one).equals(body.getValue("action")))
                 .findFirst()
                 .orElseThrow(() -> malformed("Invalid action " + Params.brief(Json.encode(body.getValue("action")))
                         + ". Use check, advise, rebuild, add or drop."));

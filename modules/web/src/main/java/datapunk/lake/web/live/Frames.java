@@ -1,7 +1,7 @@
 package datapunk.lake.web.live;
 
 import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
-import datapunk.lake.bus.ingest.IngestApi.StageCounts;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.web.api.LedgerJson;
@@ -47,28 +47,9 @@ final class Frames {
     }
 
     private static JsonObject put(JsonObject json, ImportProgress p) {
-        StageCounts s = p.stages();
-        json.put("id", p.id().toString())
-                .put("status", LedgerJson.status(p.status()))
-                .put("file", p.file())
-                .put("bytes", p.bytes())
-                .put("totalBytes", p.totalBytes())
-                .put("records", p.records())
+        return json.mergeIn(RecordJson.write(p))
                 .put("recordsPerSecond", finite(p.recordsPerSecond()))
-                .put("etaSeconds", finite(p.etaSeconds()))
-                .put("waitingFor", p.waitingFor().orElse(null))
-                .put(
-                        "stages",
-                        new JsonObject()
-                                .put("read", s.read())
-                                .put("validate", s.validate())
-                                .put("transform", s.transform())
-                                .put("enrich", s.enrich())
-                                .put("cache", s.cache())
-                                .put("persist", s.persist())
-                                .put("index", s.index()));
-        LedgerJson.put(json, p.counts());
-        return json;
+                .put("etaSeconds", finite(p.etaSeconds()));
     }
 
     private static double finite(double value) {

@@ -7,8 +7,8 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -51,10 +51,8 @@ public record ImmichRoutes(Bus bus, Owner owner) {
     }
 
     private void sendStatus(RoutingContext ctx, Future<?> first) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        first.compose(_ -> bus.ask(ImmichApi.STATUS, new ImmichApi.ReadStatus(owner)))
-                .compose(status -> ctx.json(json(status)))
-                .onFailure(ctx::fail);
+        var status = first.compose(_ -> bus.ask(ImmichApi.STATUS, new ImmichApi.ReadStatus(owner)));
+        Responses.reply(ctx, status.map(ImmichRoutes::json));
     }
 
     private static JsonObject json(ImmichApi.Status status) {

@@ -1,12 +1,10 @@
 package datapunk.lake.web.media;
 
 import datapunk.lake.bus.media.MediaApi;
-import datapunk.lake.bus.media.MediaStatus;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.media.Exposure;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Locale;
 
 /** The JSON of the media routes. */
 final class MediaJson {
@@ -37,28 +35,5 @@ final class MediaJson {
                 "focalLength", exposure.focalLength());
         json.getMap().values().removeAll(List.of("", 0.0));
         return json.put("motion", details.hasMotion());
-    }
-
-    static JsonObject of(MediaStatus status) {
-        MediaStatus.Copy copy = status.copy();
-        var json = new JsonObject()
-                .put("locating", status.locating())
-                .put("thumbnailsPending", status.thumbnailsPending())
-                .put("unsavedUploads", status.unsavedUploads())
-                .put(
-                        "copy",
-                        new JsonObject()
-                                .put(
-                                        "state",
-                                        copy.state()
-                                                .name()
-                                                .toLowerCase(Locale.ROOT)
-                                                .replace('_', '-'))
-                                .put("files", copy.files())
-                                .put("bytes", copy.bytes())
-                                .put("freeBytes", copy.freeBytes()))
-                .put("tools", new JsonObject().put("vips", status.hasVips()).put("ffmpeg", status.hasFfmpeg()));
-        status.problem().ifPresent(problem -> json.put("problem", problem));
-        return json;
     }
 }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaApi.Item;
 import datapunk.lake.bus.store.ItemId;
@@ -11,6 +12,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
@@ -129,7 +131,7 @@ public final class MediaRoutes {
 
     private void sendDetails(RoutingContext ctx) {
         bus.ask(MediaApi.DETAILS, item(ctx))
-                .onSuccess(details -> send(ctx, MediaJson.of(details)))
+                .onSuccess(details -> Responses.reply(ctx, MediaJson.of(details)))
                 .onFailure(ctx::fail);
     }
 
@@ -148,7 +150,7 @@ public final class MediaRoutes {
                 return FileSender.send(ctx, conversion.video().get(), false);
             }
             ctx.response().setStatusCode(202).putHeader(HttpHeaders.RETRY_AFTER, "1");
-            send(ctx, JsonObject.of("queued", conversion.queued(), "seconds", conversion.seconds()));
+            Responses.reply(ctx, JsonObject.of("queued", conversion.queued(), "seconds", conversion.seconds()));
             return Future.succeededFuture();
         });
     }
@@ -200,7 +202,7 @@ public final class MediaRoutes {
                             ? Future.succeededFuture(json)
                             : addLinks(json, Caller.of(ctx), item.id());
                 })
-                .onSuccess(json -> send(ctx, json))
+                .onSuccess(json -> Responses.reply(ctx, json))
                 .onFailure(ctx::fail);
     }
 
@@ -225,12 +227,7 @@ public final class MediaRoutes {
 
     private void sendStatus(RoutingContext ctx, Future<?> first) {
         first.compose(_ -> bus.ask(MediaApi.STATUS, account(ctx)))
-                .onSuccess(status -> send(ctx, MediaJson.of(status)))
+                .onSuccess(status -> Responses.reply(ctx, RecordJson.write(status)))
                 .onFailure(ctx::fail);
-    }
-
-    private static void send(RoutingContext ctx, JsonObject json) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        ctx.json(json);
     }
 }

@@ -3,6 +3,7 @@ package datapunk.lake.web.oidc;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.AuditAction;
@@ -19,15 +20,14 @@ import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.problem.Problem;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -75,7 +75,7 @@ public final class OidcRoutes {
     private void describe(RoutingContext ctx) {
         JsonObject json = new JsonObject().putNull("provider");
         provider.ifPresent(present -> json.put("provider", JsonObject.of("name", present.name())));
-        send(ctx, json).onFailure(ctx::fail);
+        Responses.reply(ctx, json).onFailure(ctx::fail);
     }
 
     private void startSignIn(RoutingContext ctx) {
@@ -91,7 +91,7 @@ public final class OidcRoutes {
 
     private Future<Void> start(RoutingContext ctx, Flow flow) {
         return limits.pace(Client.of(ctx).address(), () -> requireProvider().start(flow))
-                .compose(url -> send(ctx, JsonObject.of("url", url)));
+                .compose(url -> Responses.reply(ctx, JsonObject.of("url", url)));
     }
 
     private void signIn(RoutingContext ctx) {
@@ -115,7 +115,7 @@ public final class OidcRoutes {
                         throw AccountApi.DISABLED.exception();
                     }
                     Audit.recordSignIn(bus, ctx, result.owner(), SignInMethod.OPENID_CONNECT);
-                    return send(ctx, JsonObject.of("secret", secret));
+                    return Responses.reply(ctx, JsonObject.of("secret", secret));
                 });
     }
 
@@ -137,7 +137,7 @@ public final class OidcRoutes {
                                 ? Future.failedFuture(IdentityApi.TAKEN.exception())
                                 : bus.ask(IdentityApi.LINK, new IdentityApi.Link(sessionOf(ctx), identity))))
                 .onSuccess(linked -> recordChange(ctx, AuditAction.IDENTITY_LINKED, linked))
-                .compose(linked -> send(ctx, toJson(linked)))
+                .compose(linked -> Responses.reply(ctx, RecordJson.write(linked)))
                 .onFailure(ctx::fail);
     }
 
@@ -151,10 +151,7 @@ public final class OidcRoutes {
     }
 
     private void list(RoutingContext ctx) {
-        bus.ask(IdentityApi.LIST, sessionOf(ctx))
-                .map(all -> all.identities().stream().map(OidcRoutes::toJson).toList())
-                .compose(all -> send(ctx, JsonObject.of("identities", new JsonArray(all))))
-                .onFailure(ctx::fail);
+        Responses.reply(ctx, bus.ask(IdentityApi.LIST, sessionOf(ctx)).map(RecordJson::write));
     }
 
     private void unlink(RoutingContext ctx) {
@@ -209,26 +206,11 @@ public final class OidcRoutes {
         return new SessionOf(caller.owner(), caller.secretHash().orElse(""));
     }
 
-    private static JsonObject toJson(LinkedIdentity linked) {
-        return new JsonObject()
-                .put("id", linked.id().toString())
-                .put("issuer", linked.identity().issuer())
-                .put("subject", linked.identity().subject())
-                .put("label", linked.identity().label())
-                .put("linked", linked.linked().toString())
-                .put("last_used", linked.lastUsed().map(Instant::toString).orElse(null));
-    }
-
     /** The status is not 421, because browsers then repeat the request, and the code works only once. */
     private static Future<Void> sendAddress(RoutingContext ctx, Peer shard) {
         var problem = new Problem(
                 CONFLICT, "shard-elsewhere", "This account is on another server. Sign in at " + shard.url() + ".");
         ctx.response().setStatusCode(CONFLICT).putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
-        return send(ctx, problem.json().put("url", shard.url()));
-    }
-
-    private static Future<Void> send(RoutingContext ctx, JsonObject json) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        return ctx.json(json);
+        return Responses.reply(ctx, problem.json().put("url", shard.url()));
     }
 }

@@ -12,6 +12,7 @@ import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.OpenAccess;
 import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -45,7 +46,7 @@ public final class PasswordRoutes {
 
     /** Adds the routes, which need a sign-in. */
     public void add(Router router) {
-        router.get(PATH).handler(ctx -> PasswordSignIn.send(ctx, describe(Caller.of(ctx))));
+        router.get(PATH).handler(ctx -> Responses.reply(ctx, describe(Caller.of(ctx))));
         router.put(PATH).handler(PasswordBody.receiver()).handler(this::set);
         router.post(PATH + "/delete").handler(PasswordBody.receiver()).handler(this::remove);
     }
@@ -75,7 +76,7 @@ public final class PasswordRoutes {
                         .onSuccess(right -> recordIfWrong(ctx, right)))
                 .orElseGet(() -> read(caller, "").map(Status::confirmed));
         Fault refusal = body.find(CURRENT).isPresent() ? WRONG : UNCONFIRMED;
-        PasswordSignIn.send(
+        Responses.reply(
                 ctx,
                 confirmed
                         .compose(allowed -> allowed ? newHash.get() : Future.failedFuture(refusal.exception()))

@@ -17,6 +17,7 @@ import datapunk.lake.web.auth.BrowserName;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.forward.ShardRouter;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -64,7 +65,7 @@ public final class PasswordSignIn {
     /** Adds the routes, which need no sign-in. */
     public void addPublic(Router routes) {
         routes.get("/api/session/password")
-                .handler(ctx -> send(
+                .handler(ctx -> Responses.reply(
                         ctx, bus.ask(PasswordApi.CHECK_USE, Done.DONE).map(use -> JsonObject.of("inUse", use.any()))));
         routes.post("/api/session/password").handler(PasswordBody.receiver()).handler(this::signIn);
     }
@@ -109,7 +110,7 @@ public final class PasswordSignIn {
         if (checked.home().isPresent()) {
             router.forwardTo(ctx, checked.lookupHash(), checked.home().get());
         } else if (checked.isRightHere()) {
-            send(ctx, openSession(ctx, account.orElseThrow(), checked.lookupHash()));
+            Responses.reply(ctx, openSession(ctx, account.orElseThrow(), checked.lookupHash()));
         } else {
             Audit.recordFailure(bus, ctx, account, SignInMethod.PASSWORD);
             ctx.fail((checked.undecided() ? ShardsApi.UNDECIDED : PasswordApi.REFUSED).exception());
@@ -130,10 +131,5 @@ public final class PasswordSignIn {
                     }
                 })
                 .map(JsonObject.of("secret", secret));
-    }
-
-    static void send(RoutingContext ctx, Future<JsonObject> result) {
-        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        result.compose(ctx::json).onFailure(ctx::fail);
     }
 }

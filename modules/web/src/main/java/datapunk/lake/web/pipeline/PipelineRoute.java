@@ -10,7 +10,7 @@ import datapunk.lake.bus.monitor.PipelineApi.StageStatus;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
-import io.vertx.core.http.HttpHeaders;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
@@ -22,10 +22,9 @@ public final class PipelineRoute {
 
     /** Adds the route. */
     public static void add(Router router, Bus bus, Owner owner) {
-        router.get("/api/pipeline").handler(new OwnerOnly(owner)).respond(ctx -> {
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        router.get("/api/pipeline").handler(new OwnerOnly(owner)).handler(ctx -> {
             var read = new PipelineApi.ReadPipeline(period(new Params(ctx.queryParams())));
-            return bus.ask(PipelineApi.READ, read).map(PipelineRoute::json);
+            Responses.reply(ctx, bus.ask(PipelineApi.READ, read).map(PipelineRoute::json));
         });
     }
 

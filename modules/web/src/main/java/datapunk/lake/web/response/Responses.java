@@ -56,6 +56,25 @@ public final class Responses {
         return scope;
     }
 
+    /** Sends a small object that must not be cached. */
+    public static Future<Void> reply(RoutingContext ctx, JsonObject json) {
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        return ctx.json(json);
+    }
+
+    /** Sends a small object when it is ready, or fails the request. */
+    public static void reply(RoutingContext ctx, Future<JsonObject> result) {
+        result.compose(json -> reply(ctx, json)).onFailure(ctx::fail);
+    }
+
+    /** Does the same with another status than 200. */
+    public static void reply(RoutingContext ctx, int status, Future<JsonObject> result) {
+        reply(ctx, result.map(json -> {
+            ctx.response().setStatusCode(status);
+            return json;
+        }));
+    }
+
     /** Sends JSON that must not be cached, which was read in {@link #scopeOf}. */
     public static Future<Void> sendJson(RoutingContext ctx, Bus bus, Body json) {
         ctx.response()

@@ -2,6 +2,7 @@ package datapunk.lake.web.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
@@ -55,7 +56,7 @@ public final class SearchRoutes {
     private void status(RoutingContext ctx) {
         var request = new SearchApi.ReadStatus(Caller.of(ctx).owner());
         boolean restricted = Caller.of(ctx).key().isPresent();
-        send(ctx, bus.ask(SearchApi.STATUS, request).map(restricted ? SearchJson::statusForKey : SearchJson::status));
+        send(ctx, bus.ask(SearchApi.STATUS, request).map(restricted ? SearchJson::statusForKey : RecordJson::write));
     }
 
     private void configure(RoutingContext ctx) {
@@ -65,7 +66,7 @@ public final class SearchRoutes {
                     .exception();
         }
         var request = new SearchApi.SetMeaning(Caller.of(ctx).owner(), enabled);
-        send(ctx, bus.ask(SearchApi.SET_MEANING, request).map(SearchJson::status));
+        send(ctx, bus.ask(SearchApi.SET_MEANING, request).map(RecordJson::write));
     }
 
     private void send(RoutingContext ctx, Future<JsonObject> response) {

@@ -62,7 +62,7 @@ public final class ShareRoutes {
                         .map(share -> describe(share)
                                 .put("chat_photos", all.chatPhotos().get(share.id())))
                         .toList())
-                .onComplete(shares -> ZoneRoutes.send(ctx, 200, JsonObject.of("shares", shares)), ctx::fail);
+                .onComplete(shares -> Responses.reply(ctx, JsonObject.of("shares", shares)), ctx::fail);
     }
 
     private Future<ShareApi.Shares> readAll(RoutingContext ctx) {
@@ -86,7 +86,8 @@ public final class ShareRoutes {
                                 request.content(),
                                 request.expires())))
                 .onSuccess(share -> record(ctx, AuditAction.SHARE_CREATED, share))
-                .onComplete(share -> ZoneRoutes.send(ctx, 201, describeNew(share, token)), ctx::fail);
+                .onSuccess(_ -> ctx.response().setStatusCode(201))
+                .onComplete(share -> Responses.reply(ctx, describeNew(share, token)), ctx::fail);
     }
 
     private void previewDraft(RoutingContext ctx) {

@@ -1,12 +1,12 @@
 package datapunk.lake.web.share;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonObject;
+import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -34,9 +34,8 @@ public final class ZoneRoutes {
     }
 
     private void list(RoutingContext ctx) {
-        bus.ask(ZoneApi.LIST, new ZoneApi.ListZones(Caller.of(ctx).owner()))
-                .map(all -> all.zones().stream().map(ZoneRoutes::describe).toList())
-                .onComplete(zones -> send(ctx, 200, JsonObject.of("zones", zones)), ctx::fail);
+        var request = new ZoneApi.ListZones(Caller.of(ctx).owner());
+        Responses.reply(ctx, bus.ask(ZoneApi.LIST, request).map(RecordJson::write));
     }
 
     private void create(RoutingContext ctx) {
@@ -44,14 +43,14 @@ public final class ZoneRoutes {
         if (fields.name().orElse("").isEmpty() || fields.centre().isEmpty()) {
             throw BodyFields.malformed("A privacy zone needs a name, lon and lat.");
         }
-        bus.ask(ZoneApi.CREATE, new ZoneApi.CreateZone(Caller.of(ctx).owner(), fields, false))
-                .onComplete(zone -> send(ctx, 201, describe(zone)), ctx::fail);
+        var request = new ZoneApi.CreateZone(Caller.of(ctx).owner(), fields, false);
+        Responses.reply(ctx, 201, bus.ask(ZoneApi.CREATE, request).map(RecordJson::write));
     }
 
     private void update(RoutingContext ctx) {
         UUID id = BodyFields.readId(ctx, ZoneApi.UNKNOWN);
-        bus.ask(ZoneApi.UPDATE, new ZoneApi.UpdateZone(Caller.of(ctx).owner(), id, parse(ctx)))
-                .onComplete(zone -> send(ctx, 200, describe(zone)), ctx::fail);
+        var request = new ZoneApi.UpdateZone(Caller.of(ctx).owner(), id, parse(ctx));
+        Responses.reply(ctx, bus.ask(ZoneApi.UPDATE, request).map(RecordJson::write));
     }
 
     private void delete(RoutingContext ctx) {
@@ -84,24 +83,5 @@ public final class ZoneRoutes {
         String expected = "a number from -" + limit + " to " + limit;
         return body.find(field, Number.class, expected, degrees -> Math.abs(degrees.doubleValue()) <= limit)
                 .map(Number::doubleValue);
-    }
-
-    private static JsonObject describe(PrivacyZone zone) {
-        var area = zone.hiddenArea();
-        return new JsonObject()
-                .put("id", zone.id().toString())
-                .put("name", zone.name())
-                .put("lon", zone.lon())
-                .put("lat", zone.lat())
-                .put("radius", zone.radius())
-                .put("home", zone.home())
-                .put("enabled", zone.enabled())
-                .put("removable", zone.removable())
-                .put("hidden_area", JsonObject.of("lon", area.lon(), "lat", area.lat(), "radius", area.radius()));
-    }
-
-    static void send(RoutingContext ctx, int status, JsonObject json) {
-        ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        ctx.json(json);
     }
 }

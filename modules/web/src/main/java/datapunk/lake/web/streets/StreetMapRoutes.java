@@ -7,6 +7,7 @@ import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -58,10 +59,7 @@ public final class StreetMapRoutes {
     private void list(RoutingContext ctx) {
         boolean isOwner = Caller.of(ctx).owner().equals(owner);
         vertx.executeBlocking(() -> listed(folder.list(), tileServer.read(), isOwner), false)
-                .compose(json -> {
-                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-                    return ctx.json(json);
-                })
+                .compose(json -> Responses.reply(ctx, json))
                 .onFailure(ctx::fail);
     }
 

@@ -2,8 +2,8 @@ package datapunk.lake.app.cli.cluster;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.output.Terminal;
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.cluster.control.Doctor;
 import datapunk.lake.cluster.control.Operations;
 import datapunk.lake.cluster.status.Assessment;
@@ -119,8 +119,14 @@ public final class ClusterCommand implements Callable<Integer> {
             if (options.global.json) {
                 System.out.println(JsonObject.of(
                                 "ok", ok,
-                                "problems", ClusterJson.problems(found.problems()),
-                                "advice", ClusterJson.problems(found.advice()))
+                                "problems",
+                                        found.problems().stream()
+                                                .map(RecordJson::write)
+                                                .toList(),
+                                "advice",
+                                        found.advice().stream()
+                                                .map(RecordJson::write)
+                                                .toList())
                         .encode());
             }
             return ok ? 0 : 1;
@@ -138,7 +144,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     private static void print(ClusterOptions options, ClusterStatus status) {
         if (options.global.json) {
-            System.out.println(ClusterJson.of(status).encode());
+            System.out.println(RecordJson.write(status).encode());
         } else {
             ClusterText.lines(status).forEach(options.global.terminal()::say);
         }

@@ -1,11 +1,11 @@
 package datapunk.lake.app.cli.cluster;
 
 import datapunk.lake.app.output.TextFormat;
-import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Archive;
 import datapunk.lake.bus.cluster.ClusterStatus.Node;
 import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
+import datapunk.lake.bus.json.RecordJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -76,7 +76,7 @@ final class ClusterText {
     }
 
     private static String word(Enum<?> value) {
-        return switch (ClusterJson.code(value)) {
+        return switch (RecordJson.toCode(value)) {
             case "none" -> "-";
             case "read_only" -> "read-only";
             case String code -> code.replace('_', ' ');

@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.deletion;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.correction.Correction.Delete;
 import java.time.ZoneId;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param files the imported files that contain positions of the period
  */
 public record DeletionReport(
-        Delete period,
+        @JsonField(hidden = true) Delete period,
         Optional<ZoneId> zone,
         long observations,
         Map<String, Long> removed,
@@ -31,6 +32,7 @@ public record DeletionReport(
     }
 
     /** The names of the uploaded files that are removed. */
+    @JsonField
     public List<String> originals() {
         return files.stream()
                 .filter(file -> file.action() == Action.REMOVE)
@@ -59,9 +61,19 @@ public record DeletionReport(
      * @param locationOnly whether it has nothing but location data, all of which the lake has read
      */
     public record AffectedFile(
-            String name, long bytes, Map<String, Long> contents, boolean locationOnly, Action action) {
+            String name,
+            long bytes,
+            Map<String, Long> contents,
+            boolean locationOnly,
+            @JsonField(hyphens = true) Action action) {
         public AffectedFile {
             contents = Map.copyOf(contents);
         }
+    }
+
+    /** Gives the period as two timestamps. */
+    @JsonField(inline = true, time = true)
+    Map<String, Long> describePeriod() {
+        return Map.of("start", period.start(), "end", period.end());
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.live;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.Undone;
 import datapunk.lake.model.Owner;
@@ -58,7 +59,8 @@ public final class JournalApi {
             implements BusMessage {}
 
     /** A rejected record. @param received UTC milliseconds @param index its place in its message, from 0 */
-    public record Quarantined(long received, long index, String reason, String field, String fragment) {}
+    public record Quarantined(
+            @JsonField(time = true) long received, long index, String reason, String field, String fragment) {}
 
     /** One page of rejected records. @param total number of all */
     public record Quarantine(List<Quarantined> rejects, long total) implements BusMessage {

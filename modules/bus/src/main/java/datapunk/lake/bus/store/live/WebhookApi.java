@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.live;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class WebhookApi {
      * @param outcome {@link #DELIVERED}, or a stable code that says why not
      * @param status of HTTP; 0 without an answer
      */
-    public record PostResult(long at, String outcome, int status) {
+    public record PostResult(@JsonField(time = true) long at, String outcome, int status) {
         /** The outcome of a status from 200 to 299. */
         public static final String DELIVERED = "delivered";
 

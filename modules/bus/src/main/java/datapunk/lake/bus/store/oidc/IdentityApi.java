@@ -4,6 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import java.time.Duration;
@@ -54,7 +55,11 @@ public final class IdentityApi {
     }
 
     /** An identity that may sign in to an account. */
-    public record LinkedIdentity(UUID id, Identity identity, Instant linked, Optional<Instant> lastUsed)
+    public record LinkedIdentity(
+            UUID id,
+            @JsonField(inline = true) Identity identity,
+            Instant linked,
+            @JsonField("last_used") Optional<Instant> lastUsed)
             implements BusMessage {}
 
     /** Identities, oldest first. */

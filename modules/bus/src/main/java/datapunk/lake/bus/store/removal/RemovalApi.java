@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.removal;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -62,7 +64,25 @@ public final class RemovalApi {
     public record Withdraw(Owner owner, Feed feed, ObservationKind kind, List<UUID> items) implements BusMessage {}
 
     /** A hidden or deleted entry. The lake keeps no title of a deleted one, so only its deletion returns that. */
-    public record Removed(ItemId id, String kind, String title, boolean deleted, Instant at, boolean isConversation) {}
+    public record Removed(
+            @JsonField(hidden = true) ItemId id,
+            String kind,
+            String title,
+            boolean deleted,
+            @JsonField(value = "removed", time = true) Instant at,
+            @JsonField("conversation") boolean isConversation) {
+        /** Formats the ID of the item or the conversation. */
+        @JsonField("id")
+        String formatId() {
+            return isConversation ? id.item().toString() : id.text();
+        }
+
+        /** Finds the time of the item. */
+        @JsonField(value = "time", time = true)
+        OptionalLong findTime() {
+            return id.hasTime() ? OptionalLong.of(id.time()) : OptionalLong.empty();
+        }
+    }
 
     /** The entries that changed, and the imported files that contain the deleted ones. */
     public record Outcome(List<Removed> items, List<AffectedFile> files, Attachments attachments)

@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.share;
 
 import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.geo.privacy.HiddenArea;
 import java.util.UUID;
 
@@ -22,7 +23,7 @@ public record PrivacyZone(
         boolean home,
         boolean enabled,
         boolean removable,
-        HiddenArea hiddenArea)
+        @JsonField("hidden_area") HiddenArea hiddenArea)
         implements BusMessage {
     /** The smallest radius, which is also the default. */
     public static final int MIN_RADIUS = 200;
