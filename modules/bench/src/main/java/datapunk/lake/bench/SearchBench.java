@@ -56,7 +56,7 @@ final class SearchBench extends ServerBench {
     @Option(
             names = "--collection",
             paramLabel = "FOLDER",
-            description = "Folder with *.mbox, queries.tsv and qrels.txt (../shared/cases/relevance).")
+            description = "Folder with *.mbox, queries.tsv and qrels.txt.")
     private @Nullable Path collectionFolder;
 
     @Option(
@@ -154,7 +154,7 @@ final class SearchBench extends ServerBench {
         }
         Path folder = collectionFolder;
         if (folder == null) {
-            folder = Path.of(System.getProperty("lake.collection", "../shared/cases/relevance"));
+            folder = Path.of(System.getProperty("lake.collection", "collection"));
             if (!Files.isDirectory(folder) && parts.isEmpty()) {
                 say("Skipping RELEVANCE and RECALL: " + folder + " does not exist. Use --collection FOLDER.");
                 return Optional.empty();

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
 /** Finds the folder of real files with expected counts: the one in {@code LAKE_FIXTURES}, or one beside the project. */
-final class FormatFixtures {
+public final class FormatFixtures {
     private FormatFixtures() {}
 
     /** A real file and the counts of an independent reader. */
     record Fixture(String format, Path file, Map<String, Object> expected) {}
 
     /** The folder, if it is there. */
-    static Optional<Path> folder() {
+    public static Optional<Path> folder() {
         String stated = System.getenv("LAKE_FIXTURES");
         Path folder = stated != null ? Path.of(stated) : beside(Path.of("").toAbsolutePath());
         return Files.isReadable(folder.resolve("fixtures.json")) ? Optional.of(folder) : Optional.empty();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.FormatFixtures;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.json.JsonElement;
@@ -42,14 +43,13 @@ class TimelineGolden {
     private static final Set<String> TIMES = Set.of("first", "last");
 
     private static Path fixtures() {
-        String folder = System.getenv("LAKE_FIXTURES");
-        return folder != null ? Path.of(folder) : Path.of("../../../shared/fixtures");
+        assumeTrue(FormatFixtures.folder().isPresent(), "no fixtures: set LAKE_FIXTURES");
+        return FormatFixtures.folder().orElseThrow();
     }
 
     @TestFactory
     List<DynamicTest> everyFixtureGivesItsCounts() throws IOException {
         Path list = fixtures().resolve("fixtures.json");
-        assumeTrue(Files.exists(list), "no fixtures: set LAKE_FIXTURES");
         var tests = new ArrayList<DynamicTest>();
         try (InputStream in = Files.newInputStream(list)) {
             var entries = new JsonElementReader(in, Set.of(""), Set.of());
