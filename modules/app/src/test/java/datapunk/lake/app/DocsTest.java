@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The headings of every module's README, and the line length and tables of all pages. */
+/** The headings of every module's README, the line length and tables of all pages, and references to them. */
 class DocsTest {
     private static final Path DOCS = SourceFiles.MODULES.resolveSibling("docs");
     private static final List<String> HEADINGS =
@@ -68,6 +68,17 @@ class DocsTest {
         for (Path page : pages()) {
             assertEquals(List.of(), unevenRows(Files.readAllLines(page)), page::toString);
         }
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        String index = Files.readString(DOCS.resolve("README.md"));
+        List<String> unlisted = pages().stream()
+                .filter(page -> DOCS.equals(page.getParent().getParent()))
+                .map(page -> DOCS.relativize(page).toString())
+                .filter(page -> !index.contains("(" + page + ")"))
+                .toList();
+        assertEquals(List.of(), unlisted);
     }
 
     /** Recorded releases and migrations are exempt, because they never change. */

@@ -5,7 +5,10 @@ import datapunk.lake.pg.Database;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import java.io.IOException;
+import java.io.InputStream;
 import java.sql.SQLException;
+import java.util.Properties;
 
 /** The page about the database schema, generated from the catalogue of a freshly migrated database. */
 final class SchemaPage {
@@ -29,21 +32,25 @@ final class SchemaPage {
             order by parent.tab collate "C", child.tab collate "C"
             """;
     private static final String TABLES = COLUMNS + """
-            select format('**%s**%s: %s', tab, case relkind when 'v' then ' (view)' end,
+            select tab, relkind = 'v',
               string_agg(format(case when is_key then '**`%s`** %s' else '`%s` %s' end, name,
-                replace(type, 'timestamp with time zone', 'timestamptz')), ', ' order by attnum))
+                replace(type, 'timestamp with time zone', 'timestamptz')), ', ' order by attnum)
             from col group by tab, relkind order by relkind = 'v', tab collate "C"
             """;
 
     private SchemaPage() {}
 
-    static String fromNewDatabase() throws SQLException {
+    static String fromNewDatabase() throws SQLException, IOException {
+        var descriptions = new Properties();
+        try (InputStream file = SchemaPage.class.getResourceAsStream("tables.properties")) {
+            descriptions.load(file);
+        }
         TestDatabase database = TestServers.database();
         Schema.prepare(Database.at(database.url()));
         var page = new StringBuilder(GeneratedPages.NOTICE + """
                 # Database schema
 
-                This is schema version %d. The [architecture](architecture.md#storage) explains the rows. Only
+                This is schema version %d. The [architecture](architecture.md#storage) explains the design. Only
                 the views are a stable interface; tables can change with any release.
 
                 ## References
@@ -65,10 +72,16 @@ final class SchemaPage {
             for (var rows = statement.executeQuery(REFERENCES); rows.next(); ) {
                 page.append(rows.getString(1)).append('\n');
             }
-            page.append("```\n\n## Columns\n\nPrimary key columns are bold.\n\n");
+            page.append("```\n\n## Columns\n\nBrackets say what one row is. Primary key columns are bold.\n\n");
             for (var rows = statement.executeQuery(TABLES); rows.next(); ) {
-                page.append(MarkdownText.item(rows.getString(1)));
+                String table = rows.getString(1);
+                Object description = rows.getBoolean(2) ? "view" : descriptions.remove(table);
+                page.append(MarkdownText.item("**" + table + "**"
+                        + (description == null ? "" : " (" + description + ")") + ": " + rows.getString(3)));
             }
+        }
+        if (!descriptions.isEmpty()) {
+            throw new IllegalStateException("tables.properties describes unknown tables: " + descriptions.keySet());
         }
         return page.toString();
     }
