@@ -58,7 +58,16 @@ public record Queries(Runner runner, Class<?> beside, Function<Throwable, ? exte
 
     /** The rows of a statement, each made into a value. */
     public <T> Future<List<T>> list(String name, Function<Row, T> value, @Nullable Object... parameters) {
-        return runner.run(Sql.of(beside, name), Tuple.wrap(Arrays.asList(parameters)))
+        return run(name, value, Tuple.wrap(Arrays.asList(parameters)));
+    }
+
+    /** The rows of a statement. */
+    public Future<List<Row>> rows(String name, Tuple values) {
+        return run(name, Function.identity(), values);
+    }
+
+    private <T> Future<List<T>> run(String name, Function<Row, T> value, Tuple values) {
+        return runner.run(Sql.of(beside, name), values)
                 .map(rows -> StreamSupport.stream(rows.spliterator(), false)
                         .map(value)
                         .toList())

@@ -14,6 +14,7 @@ import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.bus.store.idle.PollTimer;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
@@ -36,7 +37,6 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
-import io.vertx.sqlclient.Tuple;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -173,11 +173,12 @@ final class StoreVerticle extends VerticleBase {
     }
 
     private Future<Generation> generation(StoreApi.ReadGeneration question) {
-        return pool.preparedQuery(Sql.of(StoreVerticle.class, "generation"))
-                .execute(Tuple.of(question.owner().shard()))
-                .map(rows -> rows.iterator().next())
-                .map(row -> new Generation(row.getLong(0)))
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
+        return new Queries(pool, StoreVerticle.class)
+                .list(
+                        "generation",
+                        row -> new Generation(row.getLong(0)),
+                        question.owner().shard())
+                .map(List::getFirst);
     }
 
     private Report available(double pingSeconds) {

@@ -13,32 +13,29 @@ import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
-import datapunk.lake.pg.Sql;
-import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
-import java.util.ArrayList;
 import java.util.Optional;
 
 /** Sessions of browsers, and the one-time codes that open them. Failures are faults. */
 public final class BrowserSessions {
-    private final Pool pool;
-    private final Writes writes;
+    private final Queries reads;
+    private final Queries writes;
 
     /** Sessions in this database. */
     public BrowserSessions(Pool pool, Writes writes) {
-        this.pool = pool;
-        this.writes = writes;
+        this.reads = new Queries(pool, BrowserSessions.class);
+        this.writes = new Queries(writes::run, BrowserSessions.class);
     }
 
     /** Opens a session; fault {@code token-unknown}. A code is used up, also by two who show it at once. */
     public Future<SessionOpened> open(OpenSession asked) {
         var values = Tuple.of(asked.keyHash(), asked.secretHash(), asked.browser(), asked.tokenHash());
-        return write("session_open", values).map(rows -> opened(rows.iterator().next()));
+        return writes.rows("session_open", values).map(rows -> opened(rows.getFirst()));
     }
 
     private static SessionOpened opened(Row row) {
@@ -61,12 +58,8 @@ public final class BrowserSessions {
 
     /** The sessions of an account. */
     public Future<Sessions> list(ListSessions asked) {
-        return run("sessions", Tuple.of(asked.owner().shard(), asked.secretHash()))
-                .map(rows -> {
-                    var sessions = new ArrayList<Session>();
-                    rows.forEach(row -> sessions.add(session(row)));
-                    return new Sessions(sessions);
-                });
+        return reads.list("sessions", BrowserSessions::session, asked.owner().shard(), asked.secretHash())
+                .map(Sessions::new);
     }
 
     private static Session session(Row row) {
@@ -84,14 +77,14 @@ public final class BrowserSessions {
                 asked.owner().shard(),
                 asked.id().orElse(null),
                 asked.secretHash().orElse(null));
-        return write("sessions_end", values).map(Done.DONE);
+        return writes.rows("sessions_end", values).map(Done.DONE);
     }
 
     /** Keeps a one-time code. */
     public Future<Done> createCode(CreateCode asked) {
         var values = Tuple.of(
                 asked.codeHash(), asked.owner().shard(), asked.validity().toSeconds());
-        return write("code_create", values).map(Done.DONE);
+        return writes.rows("code_create", values).map(Done.DONE);
     }
 
     /** Keeps a one-time code for an existing session; fault {@code session-needed}. */
@@ -99,23 +92,12 @@ public final class BrowserSessions {
         CreateCode code = asked.code();
         var values =
                 Tuple.of(code.codeHash(), code.owner().shard(), code.validity().toSeconds(), asked.secretHash());
-        return write("handover_create", values).map(rows -> {
-            if (rows.size() == 0) {
+        return writes.rows("handover_create", values).map(rows -> {
+            if (rows.isEmpty()) {
                 throw Fault.user("session-needed", "Only a session can be handed over. Send its secret, not a token.")
                         .exception();
             }
             return Done.DONE;
         });
-    }
-
-    private Future<RowSet<Row>> write(String name, Tuple values) {
-        return writes.run(Sql.of(BrowserSessions.class, name), values)
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
-    }
-
-    private Future<RowSet<Row>> run(String name, Tuple values) {
-        return pool.preparedQuery(Sql.of(BrowserSessions.class, name))
-                .execute(values)
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 }

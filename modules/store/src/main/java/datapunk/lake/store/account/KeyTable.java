@@ -6,16 +6,15 @@ import datapunk.lake.bus.store.KeyApi.ApiKey;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
-import datapunk.lake.pg.Sql;
-import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,13 +23,13 @@ public final class KeyTable {
     private static final Fault UNKNOWN =
             Fault.user("api-key-unknown", "Invalid or revoked API key. Create a new one in Settings.");
 
-    private final Pool pool;
-    private final Writes writes;
+    private final Queries reads;
+    private final Queries writes;
 
     /** The keys in this database. */
     public KeyTable(Pool pool, Writes writes) {
-        this.pool = pool;
-        this.writes = writes;
+        this.reads = new Queries(pool, KeyTable.class);
+        this.writes = new Queries(writes::run, KeyTable.class);
     }
 
     /** See {@link KeyApi#CREATE}. */
@@ -38,21 +37,22 @@ public final class KeyTable {
         String[] kinds = key.kinds().stream().map(KindGroup::code).toArray(String[]::new);
         var taken = Fault.user("name-taken", "A key named \"" + key.name() + "\" already exists. Choose another name.");
         var expires = key.expires().map(time -> time.atOffset(ZoneOffset.UTC));
-        return write("key_create", Tuple.of(key.owner().shard(), key.name(), kinds, key.hash(), expires.orElse(null)))
-                .map(rows -> key(nonEmpty(rows, taken).iterator().next()));
+        return writes.rows(
+                        "key_create",
+                        Tuple.of(key.owner().shard(), key.name(), kinds, key.hash(), expires.orElse(null)))
+                .map(rows -> key(nonEmpty(rows, taken).getFirst()));
     }
 
     /** See {@link KeyApi#LIST}. */
     public Future<KeyApi.ApiKeys> list(KeyApi.ListKeys request) {
-        return run("keys", Tuple.of(request.owner().shard()))
+        return reads.rows("keys", Tuple.of(request.owner().shard()))
                 .map(rows -> new KeyApi.ApiKeys(rows.stream().map(KeyTable::key).toList()));
     }
 
     /** See {@link KeyApi#USE}. */
     public Future<ApiKey> use(KeyApi.UseKey request) {
-        return run("key_use", Tuple.of(request.hash()))
-                .map(rows -> Accounts.requireEnabled(
-                        nonEmpty(rows, UNKNOWN).iterator().next()))
+        return reads.rows("key_use", Tuple.of(request.hash()))
+                .map(rows -> Accounts.requireEnabled(nonEmpty(rows, UNKNOWN).getFirst()))
                 .map(KeyTable::requireUnexpired);
     }
 
@@ -71,12 +71,12 @@ public final class KeyTable {
     /** See {@link KeyApi#REVOKE}. */
     public Future<ApiKey> revoke(KeyApi.RevokeKey request) {
         var missing = Fault.missing("api-key-not-found", "API key not found. It may have been revoked already.");
-        return write("key_revoke", Tuple.of(request.owner().shard(), request.id()))
-                .map(rows -> key(nonEmpty(rows, missing).iterator().next()));
+        return writes.rows("key_revoke", Tuple.of(request.owner().shard(), request.id()))
+                .map(rows -> key(nonEmpty(rows, missing).getFirst()));
     }
 
-    private static RowSet<Row> nonEmpty(RowSet<Row> rows, Fault otherwise) {
-        if (rows.rowCount() == 0) {
+    private static List<Row> nonEmpty(List<Row> rows, Fault otherwise) {
+        if (rows.isEmpty()) {
             throw otherwise.exception();
         }
         return rows;
@@ -93,16 +93,5 @@ public final class KeyTable {
                 row.getOffsetDateTime("created").toInstant(),
                 Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant),
                 Optional.ofNullable(row.getOffsetDateTime("expires")).map(OffsetDateTime::toInstant));
-    }
-
-    private Future<RowSet<Row>> write(String name, Tuple values) {
-        return writes.run(Sql.of(KeyTable.class, name), values)
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
-    }
-
-    private Future<RowSet<Row>> run(String name, Tuple values) {
-        return pool.preparedQuery(Sql.of(KeyTable.class, name))
-                .execute(values)
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 }

@@ -18,6 +18,7 @@ import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
@@ -26,7 +27,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -80,17 +80,19 @@ public final class Ledgers {
             return Future.failedFuture(Fault.user("limit-out-of-range", "offset and limit must be 0 or more.")
                     .exception());
         }
-        return run(
+        return new Queries(pool, Ledgers.class)
+                .rows(
                         "rejects",
-                        question.owner().shard(),
-                        question.id(),
-                        question.path().orElse(null),
-                        question.offset(),
-                        Math.min(question.limit(), MAX_REJECTS))
+                        Tuple.of(
+                                question.owner().shard(),
+                                question.id(),
+                                question.path().orElse(null),
+                                question.offset(),
+                                Math.min(question.limit(), MAX_REJECTS)))
                 .compose(rows -> rejects(rows));
     }
 
-    private static Future<Rejects> rejects(RowSet<Row> rows) {
+    private static Future<Rejects> rejects(List<Row> rows) {
         var rejects = new ArrayList<Reject>();
         long total = 0;
         for (Row row : rows) {
@@ -228,11 +230,5 @@ public final class Ledgers {
 
     private static long millis(OffsetDateTime time) {
         return time.toInstant().toEpochMilli();
-    }
-
-    private Future<RowSet<Row>> run(String name, @Nullable Object... values) {
-        return pool.preparedQuery(Sql.of(Ledgers.class, name))
-                .execute(Tuple.wrap(new ArrayList<>(Arrays.asList(values))))
-                .recover(e -> Future.failedFuture(SqlFaults.of(e)));
     }
 }

@@ -8,15 +8,14 @@ import datapunk.lake.bus.store.oidc.IdentityApi.Identity;
 import datapunk.lake.bus.store.oidc.IdentityApi.LinkedIdentity;
 import datapunk.lake.bus.store.oidc.IdentityApi.SessionOf;
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.Sql;
-import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers the calls of {@link IdentityApi}. */
@@ -33,13 +32,13 @@ public final class IdentityTable {
             "This identity is not linked to an account. Sign in another way and link it in Settings, or ask the"
                     + " administrator for an invitation.");
 
-    private final Pool pool;
-    private final Writes writes;
+    private final Queries reads;
+    private final Queries writes;
 
     /** The identities in this database. */
     public IdentityTable(Pool pool, Writes writes) {
-        this.pool = pool;
-        this.writes = writes;
+        this.reads = new Queries(pool, IdentityTable.class);
+        this.writes = new Queries(writes::run, IdentityTable.class);
     }
 
     /** Starts to answer. */
@@ -54,14 +53,14 @@ public final class IdentityTable {
     private Future<IdentityApi.SignInResult> signIn(IdentityApi.SignIn request) {
         Identity identity = request.identity();
         var values = Tuple.of(identity.lookupHash(), request.secretHash(), request.browser(), identity.label());
-        return write("sign_in", values)
+        return writes.rows("sign_in", values)
                 .map(rows -> requireRow(rows, UNKNOWN))
                 .map(row -> new IdentityApi.SignInResult(
                         new Owner(row.getInteger("shard_key")), row.getBoolean("disabled")));
     }
 
     private Future<Done> checkSession(SessionOf session) {
-        return read("session_recent", toRecentSession(session))
+        return reads.rows("session_recent", toRecentSession(session))
                 .map(rows -> requireRow(rows, STALE))
                 .map(Done.DONE);
     }
@@ -73,7 +72,7 @@ public final class IdentityTable {
                 .addString(identity.issuer())
                 .addString(identity.subject())
                 .addString(identity.label());
-        return write("link", values).map(rows -> {
+        return writes.rows("link", values).map(rows -> {
             Row row = requireRow(rows, STALE);
             if (row.getUUID("id") == null) {
                 throw IdentityApi.TAKEN.exception();
@@ -83,14 +82,14 @@ public final class IdentityTable {
     }
 
     private Future<IdentityApi.LinkedIdentities> list(SessionOf session) {
-        return read("identities", Tuple.of(session.owner().shard()))
+        return reads.rows("identities", Tuple.of(session.owner().shard()))
                 .map(rows -> new IdentityApi.LinkedIdentities(
                         rows.stream().map(IdentityTable::toIdentity).toList()));
     }
 
     private Future<LinkedIdentity> unlink(IdentityApi.Unlink request) {
         SessionOf session = request.session();
-        return write("unlink", Tuple.of(session.owner().shard(), session.secretHash(), request.id()))
+        return writes.rows("unlink", Tuple.of(session.owner().shard(), session.secretHash(), request.id()))
                 .map(rows -> toIdentity(requireRow(rows, IdentityApi.NOT_FOUND)));
     }
 
@@ -98,7 +97,7 @@ public final class IdentityTable {
         return Tuple.of(session.owner().shard(), session.secretHash(), RECENT_MINUTES);
     }
 
-    private static Row requireRow(RowSet<Row> rows, Fault otherwise) {
+    private static Row requireRow(List<Row> rows, Fault otherwise) {
         return rows.stream().findFirst().orElseThrow(otherwise::exception);
     }
 
@@ -108,19 +107,5 @@ public final class IdentityTable {
                 new Identity(row.getString("issuer"), row.getString("subject"), row.getString("label")),
                 row.getOffsetDateTime("linked").toInstant(),
                 Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant));
-    }
-
-    private Future<RowSet<Row>> write(String name, Tuple values) {
-        return writes.run(Sql.of(IdentityTable.class, name), values).recover(IdentityTable::toFault);
-    }
-
-    private Future<RowSet<Row>> read(String name, Tuple values) {
-        return pool.preparedQuery(Sql.of(IdentityTable.class, name))
-                .execute(values)
-                .recover(IdentityTable::toFault);
-    }
-
-    private static Future<RowSet<Row>> toFault(Throwable error) {
-        return Future.failedFuture(SqlFaults.of(error));
     }
 }

@@ -11,7 +11,6 @@ import datapunk.lake.bus.store.shard.MoveStoreApi.Step;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -66,7 +65,7 @@ final class MoveTable {
         return sql.writeRow("move_record", values, MoveStoreApi.TAKEN);
     }
 
-    private static Moves toMoves(RowSet<Row> rows) {
+    private static Moves toMoves(List<Row> rows) {
         return new Moves(rows.stream().map(MoveTable::toMove).toList());
     }
 
