@@ -1,5 +1,7 @@
 package datapunk.lake.indexes.catalogue;
 
+import datapunk.lake.pg.Statements;
+import datapunk.lake.pg.Statements.RowReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,12 +25,6 @@ public final class Session {
     private final Connection connection;
     private volatile @Nullable Statement running;
     private volatile boolean isCancelled;
-
-    /** Reads the current row. */
-    public interface RowReader<T> {
-        /** Returns its value. */
-        T read(ResultSet row) throws SQLException;
-    }
 
     /** Work on the connection. */
     public interface Work<T> {
@@ -91,9 +87,7 @@ public final class Session {
             statement.setEscapeProcessing(false);
             return statement.execute(sql);
         }
-        for (int i = 0; i < parameters.length; i++) {
-            prepared.setObject(i + 1, parameters[i]);
-        }
+        Statements.bind(prepared, parameters);
         return prepared.execute();
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.mail.index;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.mail.header.MailKeys;
 import datapunk.lake.mail.header.StoredHeaders;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,6 +18,8 @@ import java.util.UUID;
 
 /** Applies the next changed days of one account in one transaction, together with the watermark. */
 final class IndexUpdate {
+    static final int FETCH_SIZE = 500;
+
     private static final int BATCH = 2_000;
     private static final int THREADS_AT_ONCE = 500;
     private static final long DAY = 86_400_000L;
@@ -50,7 +53,7 @@ final class IndexUpdate {
     }
 
     IndexUpdate(Connection connection, int shard) {
-        this.sql = new Statements(connection);
+        this.sql = new Statements(connection, IndexUpdate.class);
         this.shard = shard;
         this.threading = new Threading(sql, shard);
         this.links = new SubjectLinks(threading);
@@ -59,9 +62,9 @@ final class IndexUpdate {
     /** Returns whether anything was applied. */
     boolean run() throws SQLException {
         List<Boolean> emptied = new ArrayList<>();
-        sql.forEach("lock", row -> emptied.add(row.getBoolean(1)), shard);
+        sql.query("lock", shard).forEach(FETCH_SIZE, row -> emptied.add(row.getBoolean(1)));
         if (emptied.contains(true)) {
-            sql.run("clear", shard, shard, shard, shard, shard);
+            sql.execute("clear", shard, shard, shard, shard, shard);
             return true;
         }
         List<Day> days = nextDays();
@@ -78,35 +81,32 @@ final class IndexUpdate {
             outdated.clear();
             apply(last.stream(), times, times);
         }
-        sql.run("advance", last.generation(), last.day(), shard);
+        sql.execute("advance", last.generation(), last.day(), shard);
         return true;
     }
 
     /** Brings the emails of some periods up to date. */
     private void apply(int stream, long[] firsts, long[] lasts) throws SQLException {
         Set<Long> shrunk = new TreeSet<>();
-        sql.forEach(
-                "remove",
-                row -> {
-                    shrunk.add(row.getLong(1));
-                    links.note(row.getLong(2), row.getLong(3), row.getLong(4));
-                },
-                firsts,
-                lasts,
-                shard);
+        sql.query("remove", firsts, lasts, shard).forEach(FETCH_SIZE, row -> {
+            shrunk.add(row.getLong(1));
+            links.note(row.getLong(2), row.getLong(3), row.getLong(4));
+        });
         List<Long> threads = List.copyOf(shrunk);
         for (int i = 0; i < threads.size(); i += THREADS_AT_ONCE) {
             threading.split(threads.subList(i, Math.min(i + THREADS_AT_ONCE, threads.size())));
         }
-        sql.forEach("added", row -> add(row, stream), firsts, lasts, shard, stream);
+        sql.query("added", firsts, lasts, shard, stream).forEach(FETCH_SIZE, row -> add(row, stream));
         flush(stream);
         outdated.addAll(links.update());
     }
 
     private List<Day> nextDays() throws SQLException {
         List<Day> days = new ArrayList<>();
-        sql.forEach(
-                "days", row -> days.add(new Day(row.getInt(1), row.getLong(2), row.getInt(3), row.getInt(4))), shard);
+        sql.query("days", shard)
+                .forEach(
+                        FETCH_SIZE,
+                        row -> days.add(new Day(row.getInt(1), row.getLong(2), row.getInt(3), row.getInt(4))));
         int size = 0;
         for (long items = 0; size < days.size() && items < BATCH; size++) {
             items += days.get(size).items();
@@ -138,11 +138,11 @@ final class IndexUpdate {
         }
         long[] owns = pending.stream().mapToLong(Email::own).toArray();
         long[] subjects = pending.stream().mapToLong(Email::subject).toArray();
-        sql.forEach("reused_add", row -> outdated.add(row.getLong(1)), shard, owns, subjects);
+        sql.query("reused_add", shard, owns, subjects).forEach(FETCH_SIZE, row -> outdated.add(row.getLong(1)));
         Set<Long> reused = new HashSet<>();
-        sql.forEach("reused", row -> reused.add(row.getLong(1)), shard);
+        sql.query("reused", shard).forEach(FETCH_SIZE, row -> reused.add(row.getLong(1)));
         List<long[]> keys = pending.stream().map(email -> email.keys(reused)).toList();
-        sql.run(
+        sql.execute(
                 "insert",
                 shard,
                 stream,

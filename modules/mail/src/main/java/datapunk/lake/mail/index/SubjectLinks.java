@@ -1,5 +1,6 @@
 package datapunk.lake.mail.index;
 
+import datapunk.lake.pg.Statements;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,20 +36,20 @@ final class SubjectLinks {
     List<Long> update() throws SQLException {
         List<Long> outdated = new ArrayList<>();
         List<long[]> links = new ArrayList<>();
-        sql.forEach(
-                "link",
-                row -> {
+        sql.query(
+                        "link",
+                        shard,
+                        REACH,
+                        changed.stream().mapToLong(Changed::time).toArray(),
+                        changed.stream().mapToLong(Changed::own).toArray(),
+                        changed.stream().mapToLong(Changed::subject).toArray())
+                .forEach(IndexUpdate.FETCH_SIZE, row -> {
                     if (row.getBoolean(2)) {
                         outdated.add(row.getLong(1));
                     } else {
                         links.add(new long[] {row.getLong(3), row.getLong(4)});
                     }
-                },
-                shard,
-                REACH,
-                changed.stream().mapToLong(Changed::time).toArray(),
-                changed.stream().mapToLong(Changed::own).toArray(),
-                changed.stream().mapToLong(Changed::subject).toArray());
+                });
         changed.clear();
         if (!links.isEmpty()) {
             threading.assign(links);

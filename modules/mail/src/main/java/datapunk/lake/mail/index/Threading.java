@@ -1,6 +1,7 @@
 package datapunk.lake.mail.index;
 
 import datapunk.lake.mail.header.DisjointSets;
+import datapunk.lake.pg.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,8 @@ record Threading(Statements sql, int shard) {
                 .sorted()
                 .toArray();
         Map<Long, Long> known = new HashMap<>();
-        sql.forEach("known", row -> known.put(row.getLong(1), row.getLong(2)), keys, shard);
+        sql.query("known", keys, shard)
+                .forEach(IndexUpdate.FETCH_SIZE, row -> known.put(row.getLong(1), row.getLong(2)));
 
         var groups = new DisjointSets<Long>();
         known.forEach((key, thread) -> groups.join(thread, key));
@@ -32,13 +34,14 @@ record Threading(Statements sql, int shard) {
         for (long thread : new TreeSet<>(known.values())) {
             Long survivor = survivors.putIfAbsent(groups.root(thread), thread);
             if (survivor != null) {
-                sql.run("merge", survivor, shard, thread);
+                sql.execute("merge", survivor, shard, thread);
             }
         }
         LongUnaryOperator threadOf = key -> survivors.getOrDefault(groups.root(key), groups.root(key));
         long[] added =
                 Arrays.stream(keys).filter(key -> !known.containsKey(key)).toArray();
-        sql.run("insert_keys", shard, added, Arrays.stream(added).map(threadOf).toArray());
+        sql.execute(
+                "insert_keys", shard, added, Arrays.stream(added).map(threadOf).toArray());
         return emails.stream().mapToLong(email -> email[0]).map(threadOf).toArray();
     }
 
@@ -47,17 +50,15 @@ record Threading(Statements sql, int shard) {
         List<Long> times = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         List<long[]> keys = new ArrayList<>();
-        sql.forEach(
-                "members",
-                row -> {
-                    times.add(row.getLong(1));
-                    ids.add(row.getString(2));
-                    keys.add(Statements.longs(row, 3));
-                },
-                threads.toArray(Long[]::new),
-                shard);
+        sql.query("members", threads.toArray(Long[]::new), shard).forEach(IndexUpdate.FETCH_SIZE, row -> {
+            times.add(row.getLong(1));
+            ids.add(row.getString(2));
+            keys.add(Arrays.stream((Long[]) row.getArray(3).getArray())
+                    .mapToLong(Long::longValue)
+                    .toArray());
+        });
         if (!keys.isEmpty()) {
-            sql.run("move", shard, times.toArray(Long[]::new), ids.toArray(String[]::new), assign(keys));
+            sql.execute("move", shard, times.toArray(Long[]::new), ids.toArray(String[]::new), assign(keys));
         }
     }
 }

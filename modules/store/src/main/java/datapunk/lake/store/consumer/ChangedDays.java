@@ -1,7 +1,7 @@
 package datapunk.lake.store.consumer;
 
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,47 +26,38 @@ public record ChangedDays(String name, int version, Collection<ObservationKind> 
     /** The next days after the mark, by stream; moves the mark behind them. Some may hold nothing any more. */
     public Map<Stream, List<Integer>> next(Connection connection, int shard, int most) throws SQLException {
         Map<Stream, List<Integer>> days = new LinkedHashMap<>();
-        try (var next = connection.prepareStatement(Sql.of(ChangedDays.class, "next_days"))) {
-            next.setInt(1, shard);
-            next.setString(2, name);
-            next.setInt(3, version);
-            next.setArray(
-                    4,
-                    connection.createArrayOf(
-                            "text", kinds.stream().map(ObservationKind::code).toArray()));
-            next.setInt(5, most);
-            try (var rows = next.executeQuery()) {
-                while (rows.next()) {
-                    days.computeIfAbsent(
-                                    Stream.of(rows.getLong(1), rows.getString(2), rows.getString(4)),
-                                    s -> new ArrayList<>())
-                            .add(rows.getInt(3));
-                }
-            }
-        }
+        new Statements(connection, ChangedDays.class)
+                .query(
+                        "next_days",
+                        shard,
+                        name,
+                        version,
+                        connection.createArrayOf(
+                                "text",
+                                kinds.stream().map(ObservationKind::code).toArray()),
+                        most)
+                .forEach(row -> days.computeIfAbsent(
+                                Stream.of(row.getLong(1), row.getString(2), row.getString(4)), s -> new ArrayList<>())
+                        .add(row.getInt(3)));
         return days;
     }
 
     /** Whether an earlier version of the consumer has derived something. */
     public boolean isRenewed(Connection connection, int shard) throws SQLException {
-        try (var s = connection.prepareStatement(
-                "select from consumer where shard_key = ? and name = ? and version < ? and gen > 0")) {
-            s.setInt(1, shard);
-            s.setString(2, name);
-            s.setInt(3, version);
-            try (var rows = s.executeQuery()) {
-                return rows.next();
-            }
-        }
+        return Statements.inline(connection)
+                .returnsRow(
+                        "select from consumer where shard_key = ? and name = ? and version < ? and gen > 0",
+                        shard,
+                        name,
+                        version);
     }
 
     /** Moves the mark to the beginning. */
     public void restart(Connection connection, int shard) throws SQLException {
-        try (var s = connection.prepareStatement(
-                "update consumer set gen = 0, stream = 0, day = 0 where shard_key = ? and name = ?")) {
-            s.setInt(1, shard);
-            s.setString(2, name);
-            s.executeUpdate();
-        }
+        Statements.inline(connection)
+                .update(
+                        "update consumer set gen = 0, stream = 0, day = 0 where shard_key = ? and name = ?",
+                        shard,
+                        name);
     }
 }

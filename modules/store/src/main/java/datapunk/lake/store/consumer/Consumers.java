@@ -3,8 +3,8 @@ package datapunk.lake.store.consumer;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
@@ -93,11 +93,11 @@ public final class Consumers {
 
     private static int run(Connection connection, String statement, List<ChangeConsumer> some, int shard)
             throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(Consumers.class, statement))) {
-            s.setInt(1, shard);
-            s.setObject(2, some.stream().map(ChangeConsumer::name).toArray(String[]::new));
-            return s.executeUpdate();
-        }
+        return new Statements(connection, Consumers.class)
+                .update(
+                        statement,
+                        shard,
+                        some.stream().map(ChangeConsumer::name).toArray(String[]::new));
     }
 
     /**

@@ -1,6 +1,7 @@
 package datapunk.lake.store.day;
 
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -12,13 +13,9 @@ public record HiddenItems(Connection connection, int shard, Stream stream) {
         if (days.isEmpty()) {
             return;
         }
-        try (var statement = connection.prepareStatement(sql("hidden_any"));
-                var any = statement.executeQuery()) {
-            if (!any.next()) {
-                return;
-            }
+        if (Statements.inline(connection).returnsRow(sql("hidden_any"))) {
+            hide(days);
         }
-        hide(days);
     }
 
     /** Hides the items of these days that are marked as hidden. */
@@ -34,10 +31,8 @@ public record HiddenItems(Connection connection, int shard, Stream stream) {
     }
 
     private void run(String name, Collection<Integer> days) throws SQLException {
-        try (var statement = connection.prepareStatement(sql(name))) {
-            statement.setObject(1, days.stream().mapToInt(Integer::intValue).toArray());
-            statement.executeUpdate();
-        }
+        Statements.inline(connection)
+                .update(sql(name), days.stream().mapToInt(Integer::intValue).toArray());
     }
 
     private String sql(String name) {

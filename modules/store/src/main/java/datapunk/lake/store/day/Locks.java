@@ -1,5 +1,6 @@
 package datapunk.lake.store.day;
 
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -53,10 +54,6 @@ public final class Locks {
     }
 
     private static void take(Connection connection, String lock, int shard, int what) throws SQLException {
-        try (var s = connection.prepareStatement(lock)) {
-            s.setInt(1, shard);
-            s.setInt(2, what);
-            s.execute();
-        }
+        Statements.inline(connection).execute(lock, shard, what);
     }
 }

@@ -4,12 +4,11 @@ import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.deletion.DeletionReport.Action;
 import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
 import datapunk.lake.model.kind.KindGroup;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.deletion.ImportInputs.Input;
 import java.io.File;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +32,7 @@ public final class AffectedFiles {
     private static final Contents ONE_PHOTO = new Contents(Map.of(KindGroup.PHOTOS.code(), 1L), false, true);
 
     private final Connection connection;
+    private final Statements statements;
     private final int shard;
     private final Map<String, AffectedFile> found = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
@@ -42,37 +42,31 @@ public final class AffectedFiles {
     /** For one deletion, or one import, of this account. */
     public AffectedFiles(Connection connection, int shard) {
         this.connection = connection;
+        this.statements = new Statements(connection, AffectedFiles.class);
         this.shard = shard;
     }
 
     /** Applies a deletion to all imports, and returns the files that contain its positions. */
     public List<AffectedFile> ofDeletion(DeletedTime time, OriginalsPolicy policy) throws SQLException {
         var media = RedactedMedia.read(connection, shard, List.of(time));
-        return of(prepare("affected_imports", shard, time.start(), time.end()), media, policy);
+        return of(statements.query("affected_imports", shard, time.start(), time.end()), media, policy);
     }
 
     /** Returns the files of the readings that had deleted items. By default, only uploads with nothing else go. */
     public List<AffectedFile> ofItems(String[] entries, Set<UUID> readings, RedactedMedia media, OriginalsPolicy policy)
             throws SQLException {
         expendable = Contents::deletedOnly;
-        List<AffectedFile> files = of(
-                prepare("reading_imports", shard, connection.createArrayOf("uuid", readings.toArray())), media, policy);
-        try (var statement = prepare("remember_uploads", emptied.toArray(String[]::new), shard, entries)) {
-            statement.executeUpdate();
-        }
+        List<AffectedFile> files =
+                of(statements.query("reading_imports", shard, statements.uuids(readings)), media, policy);
+        statements.update("remember_uploads", emptied.toArray(String[]::new), shard, entries);
         return files;
     }
 
-    private List<AffectedFile> of(PreparedStatement query, RedactedMedia media, OriginalsPolicy policy)
+    private List<AffectedFile> of(Statements.Query query, RedactedMedia media, OriginalsPolicy policy)
             throws SQLException {
         Map<UUID, Set<Integer>> imports = new LinkedHashMap<>();
-        try (query;
-                var rows = query.executeQuery()) {
-            while (rows.next()) {
-                imports.put(rows.getObject(1, UUID.class), Set.of((Integer[])
-                        rows.getArray(2).getArray()));
-            }
-        }
+        query.forEach(row -> imports.put(
+                row.getObject(1, UUID.class), Set.of((Integer[]) row.getArray(2).getArray())));
         for (var affected : imports.entrySet()) {
             collect(affected.getKey(), affected.getValue(), _ -> policy, media);
         }
@@ -89,12 +83,12 @@ public final class AffectedFiles {
     }
 
     private void ofDeletedItems(UUID importId) throws SQLException {
-        Set<Integer> lines = column(prepare("item_lines", shard, importId), Integer.class);
+        Set<Integer> lines = new HashSet<>(statements.queryList("item_lines", Integer.class, shard, importId));
         if (lines.isEmpty()) {
             return;
         }
         expendable = Contents::deletedOnly;
-        Set<String> known = column(prepare("known_uploads", shard, importId, shard), String.class);
+        Set<String> known = new HashSet<>(statements.queryList("known_uploads", String.class, shard, importId, shard));
         var inputs = ImportInputs.read(connection, shard, importId);
         for (LedgerLine folder : inputs.folders()) {
             // The photos of a folder share one line, and deleted ones have no name by which to find their file.
@@ -119,25 +113,12 @@ public final class AffectedFiles {
                 Set.of(Action.KEEP, Action.KEEP_FOLDER));
     }
 
-    private static <T> Set<T> column(PreparedStatement query, Class<T> type) throws SQLException {
-        Set<T> values = new HashSet<>();
-        try (query;
-                var rows = query.executeQuery()) {
-            while (rows.next()) {
-                values.add(rows.getObject(1, type));
-            }
-        }
-        return values;
-    }
-
     private void ofDeletedPeriods(UUID importId, List<DeletedTime> deleted) throws SQLException {
         Map<Integer, OriginalsPolicy> lines = new HashMap<>();
-        try (var statement = prepare("affected_lines", shard, shard, importId);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                lines.put(rows.getInt(1), rows.getBoolean(2) ? OriginalsPolicy.KEEP : OriginalsPolicy.AUTO);
-            }
-        }
+        statements
+                .query("affected_lines", shard, shard, importId)
+                .forEach(row ->
+                        lines.put(row.getInt(1), row.getBoolean(2) ? OriginalsPolicy.KEEP : OriginalsPolicy.AUTO));
         if (lines.isEmpty()) {
             return;
         }
@@ -208,9 +189,7 @@ public final class AffectedFiles {
 
     private List<AffectedFile> drop() throws SQLException {
         if (!dropped.isEmpty()) {
-            try (var statement = prepare("drop", dropped.toArray(String[]::new), shard)) {
-                statement.executeUpdate();
-            }
+            statements.update("drop", dropped.toArray(String[]::new), shard);
         }
         return found.values().stream()
                 .sorted(Comparator.comparing(AffectedFile::name).thenComparingLong(AffectedFile::bytes))
@@ -231,16 +210,6 @@ public final class AffectedFiles {
     }
 
     private void addMessage(UUID importId, String sentence) throws SQLException {
-        try (var statement = prepare("notice", sentence, shard, importId)) {
-            statement.executeUpdate();
-        }
-    }
-
-    private PreparedStatement prepare(String name, Object... values) throws SQLException {
-        var statement = connection.prepareStatement(Sql.of(AffectedFiles.class, name));
-        for (int i = 0; i < values.length; i++) {
-            statement.setObject(i + 1, values[i]);
-        }
-        return statement;
+        statements.update("notice", sentence, shard, importId);
     }
 }

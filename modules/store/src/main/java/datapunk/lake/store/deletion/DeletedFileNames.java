@@ -1,6 +1,6 @@
 package datapunk.lake.store.deletion;
 
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -16,27 +16,26 @@ final class DeletedFileNames {
     /** Renames all such files of an account, within the caller's transaction. */
     static void erase(Connection connection, int shard) throws SQLException {
         Map<Name, String> replacements = new LinkedHashMap<>();
-        try (var statement = connection.prepareStatement(Sql.of(DeletedFileNames.class, "deleted_names"))) {
-            statement.setInt(1, shard);
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    UUID importId = rows.getObject(1, UUID.class);
-                    String neutral = "deleted-file-" + (rows.getInt(2) + 1);
-                    String file = rows.getString(4);
-                    if (rows.getBoolean(5)) {
+        new Statements(connection, DeletedFileNames.class)
+                .query("deleted_names", shard)
+                .forEach(row -> {
+                    UUID importId = row.getObject(1, UUID.class);
+                    String neutral = "deleted-file-" + (row.getInt(2) + 1);
+                    String file = row.getString(4);
+                    if (row.getBoolean(5)) {
                         replacements.putIfAbsent(new Name(importId, file), neutral);
-                    } else if (!file.equals(rows.getString(3))) {
-                        replacements.put(new Name(importId, rows.getString(3)), file + "!/" + neutral);
+                    } else if (!file.equals(row.getString(3))) {
+                        replacements.put(new Name(importId, row.getString(3)), file + "!/" + neutral);
                     }
-                }
-            }
-        }
-        try (var statement = connection.prepareStatement(Sql.of(DeletedFileNames.class, "rename_lines"))) {
+                });
+        try (var statement = new Statements(connection, DeletedFileNames.class).prepare("rename_lines")) {
             for (var replacement : replacements.entrySet()) {
-                statement.setInt(1, shard);
-                statement.setObject(2, replacement.getKey().importId());
-                statement.setString(3, replacement.getKey().path());
-                statement.setString(4, replacement.getValue());
+                Statements.bind(
+                        statement,
+                        shard,
+                        replacement.getKey().importId(),
+                        replacement.getKey().path(),
+                        replacement.getValue());
                 statement.executeUpdate();
             }
         }

@@ -5,13 +5,11 @@ import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,16 +39,18 @@ public record DeletedItems(Connection connection, int shard) {
 
     /** Marks new items as hidden or deleted if their {@link FormerItem} is. Call it before they are stored. */
     public void inheritMarks(Observations observations) throws SQLException {
-        try (var statement = connection.prepareStatement(Sql.of(DeletedItems.class, "inherit_mark"))) {
+        try (var statement = statements().prepare("inherit_mark")) {
             for (Item item : observations.items()) {
                 Optional<FormerItem> former = FormerItem.find(item.attributes());
                 if (former.isPresent()) {
-                    statement.setObject(1, item.id());
-                    statement.setLong(2, storedTime(item, item.span().start()));
-                    statement.setInt(3, shard);
-                    statement.setLong(4, Stream.of(item.feed(), item.kind()).id());
-                    statement.setObject(5, former.get().id());
-                    statement.setLong(6, storedTime(item, former.get().time()));
+                    Statements.bind(
+                            statement,
+                            item.id(),
+                            storedTime(item, item.span().start()),
+                            shard,
+                            Stream.of(item.feed(), item.kind()).id(),
+                            former.get().id(),
+                            storedTime(item, former.get().time()));
                     statement.addBatch();
                 }
             }
@@ -65,7 +65,8 @@ public record DeletedItems(Connection connection, int shard) {
         }
         Map<UUID, List<Deleted>> deleted = new HashMap<>();
         Set<UUID> conversations = new HashSet<>();
-        try (var statement = prepare("deleted_items", listIds(observations));
+        try (var statement = statements()
+                        .prepare("deleted_items", shard, statements().uuids(listIds(observations)));
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
                 if (rows.getBoolean(4)) {
@@ -99,21 +100,13 @@ public record DeletedItems(Connection connection, int shard) {
     }
 
     private boolean exist() throws SQLException {
-        try (var statement = connection.prepareStatement(Sql.of(DeletedItems.class, "deleted_items_any"))) {
-            statement.setInt(1, shard);
-            try (var rows = statement.executeQuery()) {
-                return rows.next();
-            }
-        }
+        return statements().returnsRow("deleted_items_any", shard);
     }
 
     /** Records that a reading has reported these observations, some of which are deleted items. */
     public void noteSkipped(UUID reading, Observations observations) throws SQLException {
         note(Map.of(reading, 0L)); // They are counted with the import.
-        try (var statement = prepare("deleted_item_readings", listIds(observations))) {
-            statement.setObject(3, reading);
-            statement.executeUpdate();
-        }
+        statements().update("deleted_item_readings", shard, statements().uuids(listIds(observations)), reading);
     }
 
     /** Records which files the messages name that a reading has reported, but that are not among the wanted ones. */
@@ -128,40 +121,34 @@ public record DeletedItems(Connection connection, int shard) {
         if (skipped.isEmpty()) {
             return;
         }
-        try (var statement =
-                prepare("deleted_attachments", skipped.stream().map(Item::id).toList())) {
-            statement.setObject(
-                    3,
-                    skipped.stream()
-                            .map(item -> item.parent().orElse(item.id()))
-                            .toArray(UUID[]::new));
-            statement.setObject(
-                    4,
-                    skipped.stream()
-                            .mapToLong(item -> storedTime(item, item.span().start()))
-                            .toArray());
-            statement.setObject(
-                    5,
-                    skipped.stream()
-                            .map(item -> CleanJson.of(item.attributes()))
-                            .toArray(String[]::new));
-            statement.setObject(6, reading);
-            statement.executeUpdate();
-        }
+        statements()
+                .update(
+                        "deleted_attachments",
+                        shard,
+                        statements().uuids(skipped.stream().map(Item::id).toList()),
+                        skipped.stream()
+                                .map(item -> item.parent().orElse(item.id()))
+                                .toArray(UUID[]::new),
+                        skipped.stream()
+                                .mapToLong(item -> storedTime(item, item.span().start()))
+                                .toArray(),
+                        skipped.stream()
+                                .map(item -> CleanJson.of(item.attributes()))
+                                .toArray(String[]::new),
+                        reading);
     }
 
     /** Records that these readings contain deleted items, and adds to the number that each has lost. */
     public void note(Map<UUID, Long> lost) throws SQLException {
-        try (var statement = prepare("reading_items_deleted", lost.keySet())) {
-            statement.setObject(3, lost.values().stream().mapToLong(n -> n).toArray());
-            statement.executeUpdate();
-        }
+        statements()
+                .update(
+                        "reading_items_deleted",
+                        shard,
+                        statements().uuids(lost.keySet()),
+                        lost.values().stream().mapToLong(n -> n).toArray());
     }
 
-    private PreparedStatement prepare(String name, Collection<UUID> ids) throws SQLException {
-        var statement = connection.prepareStatement(Sql.of(DeletedItems.class, name));
-        statement.setInt(1, shard);
-        statement.setObject(2, connection.createArrayOf("uuid", ids.toArray()));
-        return statement;
+    private Statements statements() {
+        return new Statements(connection, DeletedItems.class);
     }
 }

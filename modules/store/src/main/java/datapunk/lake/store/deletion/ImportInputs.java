@@ -1,10 +1,9 @@
 package datapunk.lake.store.deletion;
 
 import datapunk.lake.model.hash.Sha256;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,47 +47,30 @@ final class ImportInputs {
 
     static ImportInputs read(Connection connection, int shard, UUID importId) throws SQLException {
         var inputs = new ImportInputs();
-        try (var statement = prepare(connection, "inputs", shard, importId);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                var input = new Input(rows.getString(1), rows.getString(2), rows.getString(3), rows.getLong(4));
-                inputs.byName
-                        .computeIfAbsent(input.name(), _ -> new ArrayList<>())
-                        .add(input);
-            }
-        }
-        try (var statement = prepare(connection, "lines", shard, importId);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                Map<String, Long> observations = new TreeMap<>();
-                new JsonObject(rows.getString(7))
-                        .forEach(kind -> observations.put(kind.getKey(), ((Number) kind.getValue()).longValue()));
-                inputs.add(new LedgerLine(
-                        rows.getInt(1),
-                        rows.getString(2),
-                        rows.getObject(3, UUID.class),
-                        rows.getString(4),
-                        rows.getBoolean(5),
-                        rows.getLong(6),
-                        observations,
-                        rows.getLong(8),
-                        SkippedParts.exist(
-                                rows.getString(4),
-                                List.of((String[]) rows.getArray(9).getArray()),
-                                rows.getString(10)),
-                        rows.getBoolean(11),
-                        rows.getLong(12)));
-            }
-        }
+        var statements = new Statements(connection, ImportInputs.class);
+        statements.query("inputs", shard, importId).forEach(row -> {
+            var input = new Input(row.getString(1), row.getString(2), row.getString(3), row.getLong(4));
+            inputs.byName.computeIfAbsent(input.name(), _ -> new ArrayList<>()).add(input);
+        });
+        statements.query("lines", shard, importId).forEach(row -> {
+            Map<String, Long> observations = new TreeMap<>();
+            new JsonObject(row.getString(7))
+                    .forEach(kind -> observations.put(kind.getKey(), ((Number) kind.getValue()).longValue()));
+            inputs.add(new LedgerLine(
+                    row.getInt(1),
+                    row.getString(2),
+                    row.getObject(3, UUID.class),
+                    row.getString(4),
+                    row.getBoolean(5),
+                    row.getLong(6),
+                    observations,
+                    row.getLong(8),
+                    SkippedParts.exist(
+                            row.getString(4), List.of((String[]) row.getArray(9).getArray()), row.getString(10)),
+                    row.getBoolean(11),
+                    row.getLong(12)));
+        });
         return inputs;
-    }
-
-    private static PreparedStatement prepare(Connection connection, String name, int shard, UUID importId)
-            throws SQLException {
-        var statement = connection.prepareStatement(Sql.of(ImportInputs.class, name));
-        statement.setInt(1, shard);
-        statement.setObject(2, importId);
-        return statement;
     }
 
     private void add(LedgerLine line) {

@@ -1,10 +1,9 @@
 package datapunk.lake.store.deletion;
 
 import datapunk.lake.bus.store.export.ExportApi;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,18 +42,11 @@ public final class KeptUploads {
     }
 
     private static List<Import> imports(Connection connection, int shard) throws SQLException {
-        List<Import> imports = new ArrayList<>();
-        try (var statement = connection.prepareStatement(Sql.of(KeptUploads.class, "kept_uploads"))) {
-            statement.setInt(1, shard);
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    imports.add(new Import(
-                            rows.getObject(1, UUID.class),
-                            Set.of((Integer[]) rows.getArray(2).getArray()),
-                            rows.getBoolean(3)));
-                }
-            }
-        }
-        return imports;
+        return new Statements(connection, KeptUploads.class)
+                .query("kept_uploads", shard)
+                .list(row -> new Import(
+                        row.getObject(1, UUID.class),
+                        Set.of((Integer[]) row.getArray(2).getArray()),
+                        row.getBoolean(3)));
     }
 }

@@ -1,9 +1,8 @@
 package datapunk.lake.store.deletion;
 
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.HashSet;
@@ -29,13 +28,9 @@ public final class RedactedMedia {
 
     static RedactedMedia read(Connection connection, int shard, List<DeletedTime> times) throws SQLException {
         var media = new RedactedMedia();
-        try (var statement = connection.prepareStatement(Sql.of(RedactedMedia.class, "redacted_media"))) {
-            for (DeletedTime time : times) {
-                statement.setInt(1, shard);
-                statement.setLong(2, time.start());
-                statement.setLong(3, time.end());
-                media.add(statement);
-            }
+        for (DeletedTime time : times) {
+            media.add(new Statements(connection, RedactedMedia.class)
+                    .query("redacted_media", shard, time.start(), time.end()));
         }
         return media;
     }
@@ -43,20 +38,13 @@ public final class RedactedMedia {
     /** Those of these items that are photos. Call it after they are marked as deleted, while they still exist. */
     public static RedactedMedia ofDeletedItems(Connection connection, int shard, List<UUID> items) throws SQLException {
         var media = new RedactedMedia();
-        try (var statement = connection.prepareStatement(Sql.of(RedactedMedia.class, "deleted_media"))) {
-            statement.setInt(1, shard);
-            statement.setObject(2, connection.createArrayOf("uuid", items.toArray()));
-            media.add(statement);
-        }
+        var statements = new Statements(connection, RedactedMedia.class);
+        media.add(statements.query("deleted_media", shard, statements.uuids(items)));
         return media;
     }
 
-    private void add(PreparedStatement query) throws SQLException {
-        try (var rows = query.executeQuery()) {
-            while (rows.next()) {
-                photos.add(new Photo(rows.getBoolean(1), rows.getString(2), rows.getString(3)));
-            }
-        }
+    private void add(Statements.Query query) throws SQLException {
+        query.forEach(row -> photos.add(new Photo(row.getBoolean(1), row.getString(2), row.getString(3))));
     }
 
     /** Whether the file at this path is where the reader of a folder found one of these positions. */

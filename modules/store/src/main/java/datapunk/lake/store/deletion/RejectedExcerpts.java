@@ -2,7 +2,7 @@ package datapunk.lake.store.deletion;
 
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.model.Fix;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,28 +29,26 @@ public record RejectedExcerpts(Connection connection, int shard, List<DeletedTim
         }
         List<UUID> readings = new ArrayList<>();
         List<Long> ordinals = new ArrayList<>();
-        try (var query = connection.prepareStatement(Sql.of(RejectedExcerpts.class, "excerpts"))) {
-            query.setFetchSize(AT_ONCE);
-            query.setInt(1, shard);
-            query.setObject(2, importId.orElse(null));
-            query.setObject(
-                    3,
-                    periods.stream().mapToInt(period -> day(period.start()) - 1).toArray());
-            query.setObject(
-                    4,
-                    periods.stream().mapToInt(period -> day(period.end()) + 1).toArray());
-            try (var rows = query.executeQuery()) {
-                while (rows.next()) {
-                    if (new ExcerptTimes(rows.getString(3), rows.getString(4)).mayBeIn(periods, rows.getBoolean(5))) {
-                        readings.add(rows.getObject(1, UUID.class));
-                        ordinals.add(rows.getLong(2));
+        new Statements(connection, RejectedExcerpts.class)
+                .query(
+                        "excerpts",
+                        shard,
+                        importId.orElse(null),
+                        periods.stream()
+                                .mapToInt(period -> day(period.start()) - 1)
+                                .toArray(),
+                        periods.stream()
+                                .mapToInt(period -> day(period.end()) + 1)
+                                .toArray())
+                .forEach(AT_ONCE, row -> {
+                    if (new ExcerptTimes(row.getString(3), row.getString(4)).mayBeIn(periods, row.getBoolean(5))) {
+                        readings.add(row.getObject(1, UUID.class));
+                        ordinals.add(row.getLong(2));
                     }
                     if (readings.size() == AT_ONCE) {
                         clearAll(readings, ordinals);
                     }
-                }
-            }
-        }
+                });
         clearAll(readings, ordinals);
     }
 
@@ -59,12 +57,12 @@ public record RejectedExcerpts(Connection connection, int shard, List<DeletedTim
     }
 
     private void clearAll(List<UUID> readings, List<Long> ordinals) throws SQLException {
-        try (var update = connection.prepareStatement(Sql.of(RejectedExcerpts.class, "excerpts_clear"))) {
-            update.setObject(1, connection.createArrayOf("uuid", readings.toArray()));
-            update.setObject(2, connection.createArrayOf("bigint", ordinals.toArray()));
-            update.setInt(3, shard);
-            update.executeUpdate();
-        }
+        new Statements(connection, RejectedExcerpts.class)
+                .update(
+                        "excerpts_clear",
+                        connection.createArrayOf("uuid", readings.toArray()),
+                        connection.createArrayOf("bigint", ordinals.toArray()),
+                        shard);
         readings.clear();
         ordinals.clear();
     }

@@ -2,6 +2,7 @@ package datapunk.lake.store.deletion;
 
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,11 +28,10 @@ public final class UnusedLocalities implements PendingFixes.Visitor {
                 PendingFixes.visit(pending, localities);
             }
         });
-        try (var statement =
-                connection.prepareStatement("delete from locality where id not in (select unnest(?::bigint[]))")) {
-            statement.setObject(1, connection.createArrayOf("bigint", localities.used.toArray()));
-            return statement.executeUpdate();
-        }
+        return Statements.inline(connection)
+                .update(
+                        "delete from locality where id not in (select unnest(?::bigint[]))",
+                        connection.createArrayOf("bigint", localities.used.toArray()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package datapunk.lake.store.deletion;
 
 import datapunk.lake.geo.WallClock;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -35,20 +35,17 @@ public final class UserZone {
     private Optional<ZoneId> nearest(Function<ZoneId, Instant> timeIn) throws SQLException {
         Optional<ZoneId> nearest = Optional.empty();
         long least = Long.MAX_VALUE;
-        try (var statement = connection.prepareStatement(Sql.of(UserZone.class, "positions"))) {
-            statement.setInt(1, shard);
-            statement.setLong(2, timeIn.apply(ZoneOffset.UTC).toEpochMilli());
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    String named = rows.getString(4);
-                    ZoneId zone =
-                            named == null ? WallClock.zoneAt(rows.getDouble(2), rows.getDouble(3)) : ZoneId.of(named);
-                    long distance =
-                            Math.abs(rows.getLong(1) - timeIn.apply(zone).toEpochMilli());
-                    if (distance < least) {
-                        least = distance;
-                        nearest = Optional.of(zone);
-                    }
+        try (var statement = new Statements(connection, UserZone.class)
+                        .prepare(
+                                "positions", shard, timeIn.apply(ZoneOffset.UTC).toEpochMilli());
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                String named = rows.getString(4);
+                ZoneId zone = named == null ? WallClock.zoneAt(rows.getDouble(2), rows.getDouble(3)) : ZoneId.of(named);
+                long distance = Math.abs(rows.getLong(1) - timeIn.apply(zone).toEpochMilli());
+                if (distance < least) {
+                    least = distance;
+                    nearest = Optional.of(zone);
                 }
             }
         }

@@ -3,7 +3,7 @@ package datapunk.lake.store.deletion;
 import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,31 +28,26 @@ public record VersionMarks(Connection connection, int shard) {
         if (items.isEmpty()) {
             return;
         }
-        try (var statement = connection.prepareStatement(Sql.of(VersionMarks.class, "version_inherit"))) {
-            statement.setInt(1, shard);
-            statement.setObject(2, reading);
-            statement.setObject(3, items.stream().map(Item::id).toArray(UUID[]::new));
-            statement.setObject(
-                    4, items.stream().mapToLong(VersionMarks::findStream).toArray());
-            statement.setObject(
-                    5,
-                    items.stream()
-                            .mapToLong(item ->
-                                    DeletedItems.storedTime(item, item.span().start()))
-                            .toArray());
-            statement.setObject(
-                    6,
-                    items.stream()
-                            .mapToLong(item -> item.span().start().orElse(Long.MIN_VALUE))
-                            .toArray());
-            statement.setObject(
-                    7,
-                    items.stream().map(item -> item.parent().orElse(item.id())).toArray(UUID[]::new));
-            statement.setObject(
-                    8,
-                    items.stream().map(item -> CleanJson.of(item.attributes())).toArray(String[]::new));
-            statement.executeUpdate();
-        }
+        statements()
+                .update(
+                        "version_inherit",
+                        shard,
+                        reading,
+                        items.stream().map(Item::id).toArray(UUID[]::new),
+                        items.stream().mapToLong(VersionMarks::findStream).toArray(),
+                        items.stream()
+                                .mapToLong(item -> DeletedItems.storedTime(
+                                        item, item.span().start()))
+                                .toArray(),
+                        items.stream()
+                                .mapToLong(item -> item.span().start().orElse(Long.MIN_VALUE))
+                                .toArray(),
+                        items.stream()
+                                .map(item -> item.parent().orElse(item.id()))
+                                .toArray(UUID[]::new),
+                        items.stream()
+                                .map(item -> CleanJson.of(item.attributes()))
+                                .toArray(String[]::new));
     }
 
     private List<Item> findCandidates(List<Item> items) throws SQLException {
@@ -61,18 +56,13 @@ public record VersionMarks(Connection connection, int shard) {
         }
         Set<Long> streams = new HashSet<>();
         Set<Long> times = new HashSet<>();
-        try (var statement = connection.prepareStatement(Sql.of(VersionMarks.class, "version_marks"))) {
-            statement.setInt(1, shard);
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    if (rows.getObject(2) == null) {
-                        streams.add(rows.getLong(1));
-                    } else {
-                        times.add(rows.getLong(2));
-                    }
-                }
+        statements().query("version_marks", shard).forEach(row -> {
+            if (row.getObject(2) == null) {
+                streams.add(row.getLong(1));
+            } else {
+                times.add(row.getLong(2));
             }
-        }
+        });
         return items.stream()
                 .filter(item -> item.kind() == ObservationKind.CHAT
                         ? times.contains(item.span().start().orElse(Long.MIN_VALUE))
@@ -82,5 +72,9 @@ public record VersionMarks(Connection connection, int shard) {
 
     private static long findStream(Item item) {
         return Stream.of(item.feed(), item.kind()).id();
+    }
+
+    private Statements statements() {
+        return new Statements(connection, VersionMarks.class);
     }
 }

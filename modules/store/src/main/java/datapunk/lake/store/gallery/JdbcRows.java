@@ -1,6 +1,7 @@
 package datapunk.lake.store.gallery;
 
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.query.entry.RowSource;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
@@ -12,7 +13,6 @@ import java.sql.Types;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -53,11 +53,7 @@ record JdbcRows(Connection connection, int shard) implements RowSource {
             values.add(number == 1 ? (Object) shard : more[number - 2]);
             return "?";
         });
-        try (var statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.size(); i++) {
-                Object value = values.get(i);
-                statement.setObject(i + 1, value instanceof UUID[] ids ? connection.createArrayOf("uuid", ids) : value);
-            }
+        try (var statement = Statements.inline(connection).prepare(sql, values.toArray())) {
             return statement.execute() ? read(statement.getResultSet()) : List.of();
         } catch (SQLException e) {
             throw new Failure(e);

@@ -9,7 +9,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
 import datapunk.lake.store.day.ChangeBuilder;
@@ -190,9 +190,6 @@ public final class PhotoConsumer implements ChangeConsumer {
     @Override
     public void restart(Connection connection, int shard) throws SQLException {
         changedDays.restart(connection, shard);
-        try (var statement = connection.prepareStatement(Sql.of(PhotoConsumer.class, "undated_reset"))) {
-            statement.setInt(1, shard);
-            statement.executeUpdate();
-        }
+        new Statements(connection, PhotoConsumer.class).update("undated_reset", shard);
     }
 }

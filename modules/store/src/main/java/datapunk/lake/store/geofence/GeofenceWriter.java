@@ -9,9 +9,9 @@ import datapunk.lake.geo.geofence.GeofenceShapes;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.live.Slugs;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.ways.PlaceId;
-import datapunk.lake.store.write.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -45,12 +45,9 @@ final class GeofenceWriter {
         this.shard = owner.shard();
         this.presence = new PresenceRows(connection, shard);
         Locks.journals(connection, shard);
-        try (var s = statements.prepare("geofence_names", shard);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                idsByName.put(found.getString(2).toLowerCase(Locale.ROOT), found.getString(1));
-            }
-        }
+        statements
+                .query("geofence_names", shard)
+                .forEach(row -> idsByName.put(row.getString(2).toLowerCase(Locale.ROOT), row.getString(1)));
     }
 
     private record Definition(String name, Shape shape, double radius) {}

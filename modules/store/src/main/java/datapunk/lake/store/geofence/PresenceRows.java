@@ -7,7 +7,7 @@ import datapunk.lake.geo.geofence.GeofenceArea;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.live.Position;
-import datapunk.lake.store.write.Statements;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -41,32 +41,27 @@ public final class PresenceRows {
     /** The geofences that these devices are inside, by device. */
     public Map<String, List<String>> read(Collection<String> devices) throws SQLException {
         Map<String, List<String>> inside = new HashMap<>();
-        try (var s = statements.prepare("presence_read", shard, devices.toArray(String[]::new));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                inside.computeIfAbsent(found.getString(1), _ -> new ArrayList<>())
-                        .add(found.getString(2));
-            }
-        }
+        statements
+                .query("presence_read", shard, devices.toArray(String[]::new))
+                .forEach(row -> inside.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
+                        .add(row.getString(2)));
         return inside;
     }
 
     /** The geofences that points within a box can enter, and those with the given IDs. */
     public Map<String, GeofenceArea> readAreas(Envelope box, Collection<String> ids) throws SQLException {
         Map<String, GeofenceArea> areas = new HashMap<>();
-        try (var s = statements.prepare(
+        statements
+                .query(
                         "geofences_near",
                         box.getMinX(),
                         box.getMinY(),
                         box.getMaxX(),
                         box.getMaxY(),
                         shard,
-                        ids.toArray(String[]::new));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                areas.put(found.getString(1), GeofenceArea.of(Shape.ofEwkb(found.getBytes(2)), found.getDouble(3)));
-            }
-        }
+                        ids.toArray(String[]::new))
+                .forEach(row ->
+                        areas.put(row.getString(1), GeofenceArea.of(Shape.ofEwkb(row.getBytes(2)), row.getDouble(3))));
         return areas;
     }
 
@@ -124,14 +119,11 @@ public final class PresenceRows {
     private Map<String, List<LastPoint>> readLastPoints() throws SQLException {
         long latest = System.currentTimeMillis() + Position.MAX_CLOCK_LEAD;
         Map<String, List<LastPoint>> points = new HashMap<>();
-        try (var s = statements.prepare("last_points", shard, (int) (latest / Fix.DAY), (int) (latest % Fix.DAY));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                points.computeIfAbsent(found.getString(1), _ -> new ArrayList<>())
+        statements
+                .query("last_points", shard, (int) (latest / Fix.DAY), (int) (latest % Fix.DAY))
+                .forEach(row -> points.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
                         .add(new LastPoint(
-                                found.getLong(2), found.getInt(3) / 1e7, found.getInt(4) / 1e7, found.getInt(5) / 1e3));
-            }
-        }
+                                row.getLong(2), row.getInt(3) / 1e7, row.getInt(4) / 1e7, row.getInt(5) / 1e3)));
         return points;
     }
 }

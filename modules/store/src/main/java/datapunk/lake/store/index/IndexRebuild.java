@@ -5,6 +5,7 @@ import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.block.BlockRows;
 import java.sql.Connection;
@@ -101,13 +102,8 @@ public final class IndexRebuild {
         var pending = PendingFixes.ofLocalityIds(near);
         codes.forEach((stream, byDay) -> byDay.forEach((day, fixes) -> pending.day(stream, day, false, fixes)));
         if (pending.codes() > 0) {
-            try (var s = connection.prepareStatement(Sql.of(IndexRebuild.class, "pending_again"))) {
-                s.setInt(1, shard);
-                s.setInt(2, part);
-                s.setInt(3, pending.codes());
-                s.setBytes(4, pending.bytes());
-                s.executeUpdate();
-            }
+            new Statements(connection, IndexRebuild.class)
+                    .update("pending_again", shard, part, pending.codes(), pending.bytes());
         }
     }
 

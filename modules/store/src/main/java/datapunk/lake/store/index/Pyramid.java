@@ -4,6 +4,7 @@ import datapunk.lake.geo.ZOrder;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -92,12 +93,7 @@ public final class Pyramid {
     }
 
     private boolean isEmpty() throws SQLException {
-        try (var s = connection.prepareStatement("select 1 from pyramid where shard_key = ? limit 1")) {
-            s.setInt(1, shard);
-            try (var rows = s.executeQuery()) {
-                return !rows.next();
-            }
-        }
+        return !Statements.inline(connection).returnsRow("select 1 from pyramid where shard_key = ? limit 1", shard);
     }
 
     /** Deletes the rows of the tiles that will change and returns them. */

@@ -3,7 +3,7 @@ package datapunk.lake.store.indexes;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.Locks;
@@ -50,12 +50,8 @@ final class MapRebuild {
     }
 
     private Optional<Change> invalidate(Connection connection, Owner owner) throws SQLException {
-        try (var statement = connection.prepareStatement(Sql.of(MapRebuild.class, "invalidate"))) {
-            statement.setInt(1, owner.shard());
-            statement.setBoolean(2, hint);
-            try (var rows = statement.executeQuery()) {
-                return rows.next() ? Optional.of(Change.everything(owner, rows.getLong(1))) : Optional.empty();
-            }
-        }
+        return new Statements(connection, MapRebuild.class)
+                .query("invalidate", owner.shard(), hint)
+                .first(row -> Change.everything(owner, row.getLong(1)));
     }
 }

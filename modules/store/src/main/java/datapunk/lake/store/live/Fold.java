@@ -9,13 +9,13 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
-import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
@@ -121,12 +121,10 @@ final class Fold {
     private Map<String, LatestNews> devices(Set<JournalKey> journals) throws SQLException {
         Map<String, LatestNews> devices = new HashMap<>();
         String[] ids = journals.stream().map(JournalKey::device).toArray(String[]::new);
-        try (var s = statements.prepare("journals_last", shard, ids);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                devices.put(found.getString(1), new LatestNews(found.getString(1), found.getLong(2), found.getLong(3)));
-            }
-        }
+        statements
+                .query("journals_last", shard, ids)
+                .forEach(row -> devices.put(
+                        row.getString(1), new LatestNews(row.getString(1), row.getLong(2), row.getLong(3))));
         return devices;
     }
 
@@ -280,7 +278,8 @@ final class Fold {
     }
 
     private void writeSenders() throws SQLException {
-        try (var s = statements.prepare(
+        statements
+                .query(
                         "senders_known",
                         shard,
                         senders.keySet().stream().mapToLong(id -> id).toArray(),
@@ -288,11 +287,7 @@ final class Fold {
                         senders.values().stream()
                                 .map(Sender::name)
                                 .map(Columns::storable)
-                                .toArray(String[]::new));
-                var added = s.executeQuery()) {
-            while (added.next()) {
-                statements.update("senders_label", shard, added.getString(1));
-            }
-        }
+                                .toArray(String[]::new))
+                .forEach(row -> statements.update("senders_label", shard, row.getString(1)));
     }
 }

@@ -12,13 +12,13 @@ import datapunk.lake.bus.store.live.TailApi.ClearHeld;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ReadingRemoval;
-import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,7 +26,6 @@ import io.vertx.core.WorkerExecutor;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -112,13 +111,8 @@ public final class JournalWriter {
     Future<Undone> remove(RemoveDevice asked) {
         int shard = asked.owner().shard();
         return write(asked.owner(), (c, change) -> {
-            List<String> devices = new ArrayList<>();
-            try (var s = statements(c).prepare("device_remove", shard, asked.id());
-                    var found = s.executeQuery()) {
-                while (found.next()) {
-                    devices.add(found.getString(1));
-                }
-            }
+            List<String> devices =
+                    statements(c).query("device_remove", shard, asked.id()).list(row -> row.getString(1));
             if (devices.isEmpty()) {
                 throw DeviceRows.unknown();
             }
@@ -145,14 +139,7 @@ public final class JournalWriter {
     private static Set<UUID> takeJournals(Connection c, int shard, String device, Optional<LocalDate> day)
             throws SQLException {
         statements(c).update("messages_of_sender", shard, device, day);
-        Set<UUID> journals = new HashSet<>();
-        try (var s = statements(c).prepare("journals_take", shard, device, day);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                journals.add(found.getObject(1, UUID.class));
-            }
-        }
-        return journals;
+        return new HashSet<>(statements(c).queryList("journals_take", UUID.class, shard, device, day));
     }
 
     Future<Device> change(ChangeDevice asked) {
@@ -186,14 +173,11 @@ public final class JournalWriter {
     /** Lets all days of a device be worked out and answered again. */
     private static void markDays(Connection c, Device device, ChangeBuilder change) throws SQLException {
         String feed = device.feed().name();
-        try (var s = statements(c).prepare("device_days", device.owner().shard(), feed);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                int day = found.getInt(3);
-                change.day(Stream.of(found.getLong(1), found.getString(2), feed), day);
-                change.derived(Change.ALL_KINDS, day, day);
-            }
-        }
+        statements(c).query("device_days", device.owner().shard(), feed).forEach(row -> {
+            int day = row.getInt(3);
+            change.day(Stream.of(row.getLong(1), row.getString(2), feed), day);
+            change.derived(Change.ALL_KINDS, day, day);
+        });
     }
 
     private static Statements statements(Connection connection) {

@@ -1,7 +1,7 @@
 package datapunk.lake.store.live;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.store.write.Statements;
+import datapunk.lake.pg.Statements;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,12 +22,7 @@ final class SenderRoom {
 
     /** Reads how many each device has. */
     void read() throws SQLException {
-        try (var s = statements.prepare("senders_counts", shard);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                known.put(found.getString(1), found.getLong(2));
-            }
-        }
+        statements.query("senders_counts", shard).forEach(row -> known.put(row.getString(1), row.getLong(2)));
     }
 
     /** Refuses senders if too many of them are new; fault {@code too-many-senders}. */

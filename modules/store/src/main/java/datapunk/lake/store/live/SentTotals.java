@@ -2,8 +2,8 @@ package datapunk.lake.store.live;
 
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.model.table.MeasurementTable;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
-import datapunk.lake.store.write.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,15 +11,13 @@ import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginal;
 import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginals;
 import datapunk.lake.bus.store.originals.OriginalsApi.SettleOriginals;
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -104,16 +102,10 @@ public final class OriginalRows {
     private record Candidate(Owner owner, Optional<UUID> importId, String key) {}
 
     private List<Candidate> candidates(Connection connection) throws SQLException {
-        List<Candidate> found = new ArrayList<>();
-        try (var statement = prepare(connection, "released", places.folder(), places.store(), places.store());
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                found.add(new Candidate(
-                        new Owner(rows.getInt(1)),
-                        Optional.ofNullable(rows.getObject(2, UUID.class)),
-                        rows.getString(3)));
-            }
-        }
+        List<Candidate> found = new Statements(connection, OriginalRows.class)
+                .query("released", places.folder(), places.store(), places.store())
+                .list(row -> new Candidate(
+                        new Owner(row.getInt(1)), Optional.ofNullable(row.getObject(2, UUID.class)), row.getString(3)));
         // After a crash, an import's original also has an expired lock.
         Set<String> imported = found.stream()
                 .filter(one -> one.importId().isPresent())
@@ -163,28 +155,13 @@ public final class OriginalRows {
     }
 
     private static Set<String> keys(Connection connection, String name, Object... values) throws SQLException {
-        Set<String> keys = new HashSet<>();
-        try (var statement = prepare(connection, name, values);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                keys.add(rows.getString(1));
-            }
-        }
-        return keys;
+        return new HashSet<>(new Statements(connection, OriginalRows.class)
+                .query(name, values)
+                .list(row -> row.getString(1)));
     }
 
     private static Done update(Connection connection, String name, Object... values) throws SQLException {
-        try (var statement = prepare(connection, name, values)) {
-            statement.executeUpdate();
-        }
+        new Statements(connection, OriginalRows.class).update(name, values);
         return Done.DONE;
-    }
-
-    private static PreparedStatement prepare(Connection connection, String name, Object... values) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(Sql.of(OriginalRows.class, name));
-        for (int i = 0; i < values.length; i++) {
-            statement.setObject(i + 1, values[i]);
-        }
-        return statement;
     }
 }

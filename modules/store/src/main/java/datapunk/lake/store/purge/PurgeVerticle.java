@@ -9,7 +9,7 @@ import datapunk.lake.bus.store.account.PurgeApi.DeletedAccount;
 import datapunk.lake.bus.store.account.PurgeApi.Purged;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.UnusedLocalities;
@@ -120,8 +120,7 @@ public final class PurgeVerticle extends VerticleBase {
 
     /** Runs a statement about an account, and returns whether it gave a row. */
     private static boolean run(Connection connection, String name, Owner owner) throws SQLException {
-        try (var statement = connection.prepareStatement(Sql.of(PurgeVerticle.class, name))) {
-            statement.setInt(1, owner.shard());
+        try (var statement = new Statements(connection, PurgeVerticle.class).prepare(name, owner.shard())) {
             return statement.execute() && statement.getResultSet().next();
         }
     }

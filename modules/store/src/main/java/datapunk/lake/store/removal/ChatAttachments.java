@@ -3,7 +3,7 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
-import datapunk.lake.store.write.Statements;
+import datapunk.lake.pg.Statements;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,12 +25,9 @@ record ChatAttachments(Statements statements, int shard) {
     /** The same for the deleted messages that an import has skipped. */
     Map<UUID, String> findOfSkipped(UUID importId) throws SQLException {
         Map<UUID, String> files = new HashMap<>();
-        try (var statement = statements.prepare("files_skipped", shard, importId);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                files.put(rows.getObject(1, UUID.class), rows.getString(2));
-            }
-        }
+        statements
+                .query("files_skipped", shard, importId)
+                .forEach(row -> files.put(row.getObject(1, UUID.class), row.getString(2)));
         return files;
     }
 

@@ -14,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.model.table.ItemTable;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
@@ -25,7 +26,6 @@ import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.deletion.AffectedFiles;
 import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.RedactedMedia;
-import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -157,7 +157,7 @@ final class ItemRemoval {
     Done finishImport(UUID importId) throws SQLException {
         boolean isUnwanted = statements.returnsRow("files_unwanted", shard, importId);
         if (isUnwanted || statements.returnsRow("any_skipped", shard, importId)) {
-            new Statements(connection, Statements.class).returnsRow("chat_files_record", shard, importId);
+            new Statements(connection, TransactionChange.class).returnsRow("chat_files_record", shard, importId);
             Map<UUID, String> files = attachments.findOfSkipped(importId);
             List<Part> unused = attachments.findUnused(files.keySet());
             markFiles(unused, files);
@@ -194,7 +194,7 @@ final class ItemRemoval {
             statements.update("documents_due", shard);
         }
         if (restored.stream().anyMatch(Removed::deleted)) {
-            new Statements(connection, Statements.class).update("deletion_taken_back", shard);
+            new Statements(connection, TransactionChange.class).update("deletion_taken_back", shard);
         }
         return new Outcome(restored, List.of(), Attachments.NONE);
     }

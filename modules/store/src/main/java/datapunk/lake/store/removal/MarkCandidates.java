@@ -9,10 +9,10 @@ import datapunk.lake.bus.store.removal.MarkApi.ContentRead;
 import datapunk.lake.bus.store.removal.MarkApi.Identity;
 import datapunk.lake.bus.store.removal.MarkApi.Period;
 import datapunk.lake.model.Item;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.write.DeletedTimes;
-import datapunk.lake.store.write.Statements;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -85,33 +85,24 @@ record MarkCandidates(Connection connection, int shard) {
         String[] ids =
                 marks.stream().map(mark -> mark.entry().text()).distinct().toArray(String[]::new);
         Map<Identity, Set<ItemId>> entries = new HashMap<>();
-        try (var statement = statements().prepare("entry_marks", shard, ids);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                entries.computeIfAbsent(readIdentity(rows), _ -> new HashSet<>())
-                        .add(readEntry(rows));
-            }
-        }
+        statements()
+                .query("entry_marks", shard, ids)
+                .forEach(row -> entries.computeIfAbsent(readIdentity(row), _ -> new HashSet<>())
+                        .add(readEntry(row)));
         return entries;
     }
 
     private List<Period> findPeriods(ContentRead read) throws SQLException {
-        List<Period> periods = new ArrayList<>();
-        try (var statement = statements()
-                        .prepare(
-                                "candidate_periods",
-                                shard,
-                                read.content(),
-                                read.format(),
-                                encodeOptions(read),
-                                read.chatFeed().isPresent());
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                periods.add(new Period(
-                        rows.getLong(1), rows.getLong(2), parseOptions(rows.getString(3)), rows.getBoolean(4)));
-            }
-        }
-        return periods;
+        return statements()
+                .query(
+                        "candidate_periods",
+                        shard,
+                        read.content(),
+                        read.format(),
+                        encodeOptions(read),
+                        read.chatFeed().isPresent())
+                .list(row ->
+                        new Period(row.getLong(1), row.getLong(2), parseOptions(row.getString(3)), row.getBoolean(4)));
     }
 
     /** An item of another file counts only if the lake has it without its location. */

@@ -2,10 +2,10 @@ package datapunk.lake.store.removal;
 
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ItemDays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.deletion.DeletedItems;
-import datapunk.lake.store.write.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,20 +21,15 @@ record Part(Stream stream, long time, UUID id, Span span) {
     /** Reads the rows of a query: stream, kind, feed, time, ID, start and end. */
     static List<Part> read(Statements statements, String query, Object... values) throws SQLException {
         List<Part> parts = new ArrayList<>();
-        try (var statement = statements.prepare(query, values);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                long start = rows.getLong(6);
-                long end = rows.getLong(7);
-                parts.add(new Part(
-                        Stream.of(rows.getLong(1), rows.getString(2), rows.getString(3)),
-                        rows.getLong(4),
-                        rows.getObject(5, UUID.class),
-                        start == Long.MIN_VALUE
-                                ? Span.TIMELESS
-                                : end > start ? Span.between(start, end) : Span.at(start)));
-            }
-        }
+        statements.query(query, values).forEach(row -> {
+            long start = row.getLong(6);
+            long end = row.getLong(7);
+            parts.add(new Part(
+                    Stream.of(row.getLong(1), row.getString(2), row.getString(3)),
+                    row.getLong(4),
+                    row.getObject(5, UUID.class),
+                    start == Long.MIN_VALUE ? Span.TIMELESS : end > start ? Span.between(start, end) : Span.at(start)));
+        });
         return parts;
     }
 

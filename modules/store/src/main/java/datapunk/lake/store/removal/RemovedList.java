@@ -3,7 +3,7 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
-import datapunk.lake.store.write.Statements;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;

@@ -3,7 +3,7 @@ package datapunk.lake.store.rollup;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.CopyWriter;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.consumer.DayConsumer;
@@ -45,13 +45,12 @@ public final class RollupConsumer extends DayConsumer {
     @Override
     protected void derive(Connection connection, int shard, Map<Stream, List<Integer>> days) throws SQLException {
         for (var stream : days.entrySet()) {
-            try (var s = connection.prepareStatement(
-                    "delete from rollup where shard_key = ? and stream = ? and day = any (?)")) {
-                s.setInt(1, shard);
-                s.setLong(2, stream.getKey().id());
-                s.setArray(3, connection.createArrayOf("int", stream.getValue().toArray()));
-                s.executeUpdate();
-            }
+            Statements.inline(connection)
+                    .update(
+                            "delete from rollup where shard_key = ? and stream = ? and day = any (?)",
+                            shard,
+                            stream.getKey().id(),
+                            connection.createArrayOf("int", stream.getValue().toArray()));
             var stored =
                     new BlockDays<>(connection, shard, stream.getKey(), BlockRows.MEASUREMENTS, new ChangeBuilder());
             Map<Integer, List<Rollup>> rollups = new TreeMap<>();
@@ -74,17 +73,14 @@ public final class RollupConsumer extends DayConsumer {
             throws SQLException {
         String feed = "";
         Set<ResentTotals.Total> lowered = new HashSet<>();
-        try (var statement = connection.prepareStatement(Sql.of(RollupConsumer.class, "lowered"))) {
-            statement.setObject(1, days.toArray(Integer[]::new));
-            statement.setInt(2, shard);
-            statement.setLong(3, stream.id());
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    feed = rows.getString(1);
-                    if (rows.getObject(2) != null) {
-                        lowered.add(new ResentTotals.Total(
-                                rows.getLong(2), rows.getInt(3), rows.getLong(4), rows.getDouble(5)));
-                    }
+        try (var statement = new Statements(connection, RollupConsumer.class)
+                        .prepare("lowered", days.toArray(Integer[]::new), shard, stream.id());
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                feed = rows.getString(1);
+                if (rows.getObject(2) != null) {
+                    lowered.add(new ResentTotals.Total(
+                            rows.getLong(2), rows.getInt(3), rows.getLong(4), rows.getDouble(5)));
                 }
             }
         }

@@ -3,6 +3,7 @@ package datapunk.lake.store.schema;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -48,10 +49,8 @@ public final class RestoredSchema {
      */
     public static void keepShards(Connection connection, Optional<JsonObject> kept) throws SQLException {
         if (kept.isPresent()) {
-            try (var statement = connection.prepareStatement(Sql.of(RestoredSchema.class, "restored_shards"))) {
-                statement.setString(1, kept.get().encode());
-                statement.execute();
-            }
+            new Statements(connection, RestoredSchema.class)
+                    .execute("restored_shards", kept.get().encode());
         }
     }
 

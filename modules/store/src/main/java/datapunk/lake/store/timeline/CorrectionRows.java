@@ -21,6 +21,7 @@ import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.timeline.Timeline;
 import datapunk.lake.timeline.correct.AddedMoves;
@@ -30,7 +31,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -51,16 +51,9 @@ final class CorrectionRows {
 
     /** All corrections, the first one first. */
     List<Correction> all() throws SQLException {
-        List<Correction> corrections = new ArrayList<>();
-        try (var s = connection.prepareStatement("select value from correction where shard_key = ? order by number")) {
-            s.setInt(1, shard);
-            try (var rows = s.executeQuery()) {
-                while (rows.next()) {
-                    corrections.add(CorrectionJson.read(new JsonObject(rows.getString(1))));
-                }
-            }
-        }
-        return corrections;
+        return Statements.inline(connection)
+                .query("select value from correction where shard_key = ? order by number", shard)
+                .list(row -> CorrectionJson.read(new JsonObject(row.getString(1))));
     }
 
     /** The corrections that were added or undone since these were read. */
@@ -87,21 +80,19 @@ final class CorrectionRows {
 
     private boolean insert(UUID id, Correction correction, String value, @Nullable OffsetDateTime made)
             throws SQLException {
-        try (var s = connection.prepareStatement(
-                "insert into correction (shard_key, id, at, value, made)"
-                        + " values (?, ?, ?, ?::jsonb, coalesce(?::timestamptz, now())) on conflict (shard_key, id) do nothing")) {
-            s.setInt(1, shard);
-            s.setObject(2, id);
-            s.setObject(
-                    3,
-                    times(correction).stream()
-                            .findFirst()
-                            .map(CorrectionRows::time)
-                            .orElse(null));
-            s.setString(4, value);
-            s.setObject(5, made);
-            return s.executeUpdate() > 0;
-        }
+        int added = Statements.inline(connection)
+                .update(
+                        "insert into correction (shard_key, id, at, value, made)"
+                                + " values (?, ?, ?, ?::jsonb, coalesce(?::timestamptz, now())) on conflict (shard_key, id) do nothing",
+                        shard,
+                        id,
+                        times(correction).stream()
+                                .findFirst()
+                                .map(CorrectionRows::time)
+                                .orElse(null),
+                        value,
+                        made);
+        return added > 0;
     }
 
     private AddMove complete(AddMove move) throws SQLException {
@@ -117,16 +108,9 @@ final class CorrectionRows {
 
     /** Removes a correction. @return it, or nothing if there is none with this id */
     Optional<Correction> remove(UUID id) throws SQLException {
-        try (var s =
-                connection.prepareStatement("delete from correction where shard_key = ? and id = ? returning value")) {
-            s.setInt(1, shard);
-            s.setObject(2, id);
-            try (var rows = s.executeQuery()) {
-                return rows.next()
-                        ? Optional.of(CorrectionJson.read(new JsonObject(rows.getString(1))))
-                        : Optional.empty();
-            }
-        }
+        return Statements.inline(connection)
+                .query("delete from correction where shard_key = ? and id = ? returning value", shard, id)
+                .first(row -> CorrectionJson.read(new JsonObject(row.getString(1))));
     }
 
     private static OffsetDateTime time(long millis) {

@@ -5,7 +5,7 @@ import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.CopyReader;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.timeline.DeviceDays.Device;
 import datapunk.lake.store.timeline.DeviceDays.Row;
 import datapunk.lake.timeline.track.PersonalDevice;
@@ -82,13 +82,13 @@ record DeviceChoice(Connection connection, int shard) {
         Object[] roles = rows.stream()
                 .map(row -> row.role().map(Role::ordinal).orElse(-1))
                 .toArray();
-        try (var s = connection.prepareStatement(Sql.of(DeviceChoice.class, "used_days"))) {
-            s.setArray(1, connection.createArrayOf("int", days));
-            s.setArray(2, connection.createArrayOf("bigint", streams));
-            s.setArray(3, connection.createArrayOf("bigint", devices));
-            s.setArray(4, connection.createArrayOf("int", roles));
-            s.setInt(5, shard);
-            s.executeUpdate();
-        }
+        new Statements(connection, DeviceChoice.class)
+                .update(
+                        "used_days",
+                        connection.createArrayOf("int", days),
+                        connection.createArrayOf("bigint", streams),
+                        connection.createArrayOf("bigint", devices),
+                        connection.createArrayOf("int", roles),
+                        shard);
     }
 }

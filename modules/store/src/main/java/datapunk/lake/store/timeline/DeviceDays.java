@@ -5,7 +5,7 @@ import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.RowBytes;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.timeline.track.DeviceDay;
 import datapunk.lake.timeline.track.Role;
@@ -36,11 +36,13 @@ final class DeviceDays {
             "stream,device,day,metres,hours,fixes,recording,t_first,lon_first,lat_first,t_last,lon_last,lat_last";
 
     private final Connection connection;
+    private final Statements statements;
     private final int shard;
     private final FixTracks tracks;
 
     DeviceDays(Connection connection, int shard, FixTracks tracks) {
         this.connection = connection;
+        this.statements = new Statements(connection, DeviceDays.class);
         this.shard = shard;
         this.tracks = tracks;
     }
@@ -186,32 +188,24 @@ final class DeviceDays {
                 || !(isOnlySource ? now.hours() == before.hours() : now.isLike(before))) {
             return false;
         }
-        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "day_grown"))) {
-            s.setInt(1, (int) now.metres());
-            s.setInt(2, now.fixes());
-            s.setObject(3, StatementRows.time(now.last().time()));
-            s.setInt(4, now.last().lon());
-            s.setInt(5, now.last().lat());
-            s.setInt(6, shard);
-            s.setInt(7, now.day());
-            s.setLong(8, row.device.stream);
-            s.setLong(9, row.device.id);
-            s.executeUpdate();
-        }
+        statements.update(
+                "day_grown",
+                (int) now.metres(),
+                now.fixes(),
+                StatementRows.time(now.last().time()),
+                now.last().lon(),
+                now.last().lat(),
+                shard,
+                now.day(),
+                row.device.stream,
+                row.device.id);
         return true;
     }
 
     private Set<Long> ofOthers() throws SQLException {
-        Set<Long> ids = new HashSet<>();
-        try (var s = connection.prepareStatement("select id from stream_of_others where shard_key = ?")) {
-            s.setInt(1, shard);
-            try (var rows = s.executeQuery()) {
-                while (rows.next()) {
-                    ids.add(rows.getLong(1));
-                }
-            }
-        }
-        return ids;
+        return new HashSet<>(Statements.inline(connection)
+                .query("select id from stream_of_others where shard_key = ?", shard)
+                .list(row -> row.getLong(1)));
     }
 
     /** Number of fixes from which the track of each day is made. */
@@ -226,15 +220,7 @@ final class DeviceDays {
 
     /** Number of fixes from which the track of some days is made. @param end the day after the last */
     long fixes(int first, int end) throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "used_fixes"))) {
-            s.setInt(1, shard);
-            s.setInt(2, first);
-            s.setInt(3, end);
-            try (var found = s.executeQuery()) {
-                found.next();
-                return found.getLong(1);
-            }
-        }
+        return statements.queryLong("used_fixes", shard, first, end);
     }
 
     /** Some days. @param end the day after the last */
@@ -242,19 +228,14 @@ final class DeviceDays {
 
     /** These days with a margin on both sides, in which days without fixes do not count. */
     Days widen(Days days, int margin) throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "days_around"))) {
-            s.setInt(1, shard);
-            s.setInt(2, days.first);
-            s.setInt(3, days.end - 1);
-            s.setInt(4, margin);
-            try (var found = s.executeQuery()) {
-                found.next();
-                Integer first = found.getObject(1, Integer.class);
-                Integer last = found.getObject(2, Integer.class);
-                return new Days(
-                        Math.min(days.first - margin, first == null ? days.first : first),
-                        Math.max(days.end + margin, last == null ? days.end : last + 1));
-            }
+        try (var s = statements.prepare("days_around", shard, days.first, days.end - 1, margin);
+                var found = s.executeQuery()) {
+            found.next();
+            Integer first = found.getObject(1, Integer.class);
+            Integer last = found.getObject(2, Integer.class);
+            return new Days(
+                    Math.min(days.first - margin, first == null ? days.first : first),
+                    Math.max(days.end + margin, last == null ? days.end : last + 1));
         }
     }
 
@@ -289,19 +270,18 @@ final class DeviceDays {
     /** @return the days among these that the person's track used */
     private List<Integer> delete(long stream, Collection<Integer> days) throws SQLException {
         List<Integer> used = new ArrayList<>();
-        try (var delete = connection.prepareStatement("delete from device_day"
-                + " where shard_key = ? and stream = ? and day = any (?) returning day, own or fills")) {
-            delete.setInt(1, shard);
-            delete.setLong(2, stream);
-            delete.setArray(3, connection.createArrayOf("int", days.toArray()));
-            try (var rows = delete.executeQuery()) {
-                while (rows.next()) {
-                    if (rows.getBoolean(2)) {
-                        used.add(rows.getInt(1));
+        Statements.inline(connection)
+                .query(
+                        "delete from device_day"
+                                + " where shard_key = ? and stream = ? and day = any (?) returning day, own or fills",
+                        shard,
+                        stream,
+                        connection.createArrayOf("int", days.toArray()))
+                .forEach(row -> {
+                    if (row.getBoolean(2)) {
+                        used.add(row.getInt(1));
                     }
-                }
-            }
-        }
+                });
         return used;
     }
 

@@ -3,7 +3,7 @@ package datapunk.lake.store.timeline;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.store.TimelineScope;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.ways.PlaceId;
 import datapunk.lake.timeline.life.BestDay;
@@ -55,14 +55,10 @@ final class OverviewRow {
             keep(hues);
             TimelineScope.Part.ALL.forEach(shown::part);
         }
-        try (var s = connection.prepareStatement(Sql.of(OverviewRow.class, "overview"))) {
-            s.setInt(1, Countries.of(life).size());
-            s.setString(2, json(overview, life, hues));
-            s.setInt(3, shard);
-            boolean isDifferent = s.executeUpdate() > 0;
-            if (isDifferent && !shown.hasChanges()) {
-                shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
-            }
+        int changed = new Statements(connection, OverviewRow.class)
+                .update("overview", Countries.of(life).size(), json(overview, life, hues), shard);
+        if (changed > 0 && !shown.hasChanges()) {
+            shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
         }
     }
 
@@ -81,12 +77,9 @@ final class OverviewRow {
         try (var s = connection.createStatement()) {
             s.execute("delete from town_hue where shard_key = " + shard);
         }
-        try (var s = connection.prepareStatement("insert into town_hue values (?, ?, ?, ?)")) {
+        try (var s = Statements.inline(connection).prepare("insert into town_hue values (?, ?, ?, ?)")) {
             for (var town : hues.entrySet()) {
-                s.setInt(1, shard);
-                s.setString(2, town.getKey().country());
-                s.setString(3, town.getKey().town());
-                s.setInt(4, town.getValue());
+                Statements.bind(s, shard, town.getKey().country(), town.getKey().town(), town.getValue());
                 s.addBatch();
             }
             s.executeBatch();

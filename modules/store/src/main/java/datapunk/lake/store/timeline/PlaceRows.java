@@ -6,6 +6,7 @@ import datapunk.lake.model.correction.Correction;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.life.Life;
@@ -106,18 +107,14 @@ final class PlaceRows {
     }
 
     private void delete(Set<VisitedPlace> places) throws SQLException {
-        try (var s = connection.prepareStatement("delete from place p using unnest(?::int[], ?::int[]) g(lon, lat)"
-                + " where p.shard_key = ? and p.lon = g.lon and p.lat = g.lat")) {
-            s.setArray(
-                    1,
-                    connection.createArrayOf(
-                            "int", places.stream().map(VisitedPlace::lon).toArray()));
-            s.setArray(
-                    2,
-                    connection.createArrayOf(
-                            "int", places.stream().map(VisitedPlace::lat).toArray()));
-            s.setInt(3, shard);
-            s.executeUpdate();
-        }
+        Statements.inline(connection)
+                .update(
+                        "delete from place p using unnest(?::int[], ?::int[]) g(lon, lat)"
+                                + " where p.shard_key = ? and p.lon = g.lon and p.lat = g.lat",
+                        connection.createArrayOf(
+                                "int", places.stream().map(VisitedPlace::lon).toArray()),
+                        connection.createArrayOf(
+                                "int", places.stream().map(VisitedPlace::lat).toArray()),
+                        shard);
     }
 }

@@ -7,7 +7,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.table.DayTable;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
@@ -143,12 +143,8 @@ final class StoredLife {
 
     /** Whether it is time to work out everything again. */
     boolean isDue() throws SQLException {
-        try (var s = connection.prepareStatement("select from timeline where shard_key = ? and due < now()")) {
-            s.setInt(1, shard);
-            try (var found = s.executeQuery()) {
-                return found.next();
-            }
-        }
+        return Statements.inline(connection)
+                .returnsRow("select from timeline where shard_key = ? and due < now()", shard);
     }
 
     /** All days, in parts that fit into memory. */
@@ -180,11 +176,7 @@ final class StoredLife {
         before.addAll(after);
         before.removeAll(same);
         long changed = before.stream().map(StoredLife::day).distinct().count();
-        try (var s = connection.prepareStatement(Sql.of(StoredLife.class, "renewed"))) {
-            s.setLong(1, changed);
-            s.setInt(2, shard);
-            s.executeUpdate();
-        }
+        new Statements(connection, StoredLife.class).update("renewed", changed, shard);
     }
 
     private static long day(Object told) {
@@ -303,12 +295,7 @@ final class StoredLife {
 
     /** Schedules a derivation of everything, unless one is due before. */
     void beDue(Delay delay) throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(StoredLife.class, "due"))) {
-            s.setInt(1, shard);
-            s.setLong(2, delay.least.toSeconds());
-            s.setInt(3, delay.factor);
-            s.executeUpdate();
-        }
+        new Statements(connection, StoredLife.class).update("due", shard, delay.least.toSeconds(), delay.factor);
     }
 
     private Life updatePlaces(List<Correction> corrections) throws SQLException {

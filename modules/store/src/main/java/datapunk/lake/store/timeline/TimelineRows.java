@@ -5,6 +5,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.timeline.Timeline;
 import datapunk.lake.timeline.move.Move;
@@ -102,14 +103,13 @@ final class TimelineRows {
         }
         news |= roughly(end) != roughly(stay.end());
         shown.derived(SHOWN_LIKE, day(stay.start()), day(Math.max(end, stay.end())));
-        try (var s = connection.prepareStatement(
-                "update stay set t_end = ?, fixes = ? where shard_key = ? and t_start = ?")) {
-            s.setObject(1, StatementRows.time(end));
-            s.setInt(2, fixes);
-            s.setInt(3, shard);
-            s.setObject(4, StatementRows.time(stay.start()));
-            s.executeUpdate();
-        }
+        Statements.inline(connection)
+                .update(
+                        "update stay set t_end = ?, fixes = ? where shard_key = ? and t_start = ?",
+                        StatementRows.time(end),
+                        fixes,
+                        shard,
+                        StatementRows.time(stay.start()));
     }
 
     /** Whether a stay was added or removed, or the end of a stay or of the last move has passed a quarter hour. */

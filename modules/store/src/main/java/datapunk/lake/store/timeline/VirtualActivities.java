@@ -2,7 +2,7 @@ package datapunk.lake.store.timeline;
 
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.hash.Hash64;
-import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.timeline.source.ActivityNames;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,24 +40,19 @@ final class VirtualActivities {
 
     /** Reads those that matter in a period, UTC milliseconds. */
     VirtualActivities(Connection connection, int shard, long from, long to) throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(VirtualActivities.class, "activities"))) {
-            s.setInt(1, shard);
-            s.setObject(2, StatementRows.time(from - Fix.DAY));
-            s.setObject(3, StatementRows.time(to + MARGIN));
-            try (var rows = s.executeQuery()) {
-                while (rows.next()) {
-                    String[] types = (String[]) rows.getArray(5).getArray();
-                    String[] names = (String[]) rows.getArray(6).getArray();
-                    if (rows.getBoolean(4)
+        new Statements(connection, VirtualActivities.class)
+                .query("activities", shard, StatementRows.time(from - Fix.DAY), StatementRows.time(to + MARGIN))
+                .forEach(row -> {
+                    String[] types = (String[]) row.getArray(5).getArray();
+                    String[] names = (String[]) row.getArray(6).getArray();
+                    if (row.getBoolean(4)
                             || Arrays.stream(types).anyMatch(ActivityNames::isVirtual)
                             || Arrays.stream(names).anyMatch(ActivityNames::isSimulator)) {
-                        long start = millis(rows.getObject(2, OffsetDateTime.class));
-                        long end = Math.min(millis(rows.getObject(3, OffsetDateTime.class)), start + Fix.DAY - MARGIN);
-                        activities.add(new Activity(Hash64.of(rows.getString(1)), start, end));
+                        long start = millis(row.getObject(2, OffsetDateTime.class));
+                        long end = Math.min(millis(row.getObject(3, OffsetDateTime.class)), start + Fix.DAY - MARGIN);
+                        activities.add(new Activity(Hash64.of(row.getString(1)), start, end));
                     }
-                }
-            }
-        }
+                });
     }
 
     private static long millis(OffsetDateTime time) {

@@ -2,6 +2,7 @@ package datapunk.lake.store.transfer;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,8 +18,8 @@ import java.util.Optional;
 public record AccountEntry(Owner owner, String name, long created, boolean deleted, boolean disabled) {
     /** Lists all accounts by their number, including deleted ones. */
     public static List<AccountEntry> list(Connection connection) throws SQLException {
-        return new Statements(connection)
-                .query("copy_accounts").stream()
+        return new Statements(connection, AccountEntry.class)
+                .query("copy_accounts").texts().stream()
                         .map(row -> new AccountEntry(
                                 new Owner(Integer.parseInt(row.get(0))),
                                 row.get(1),

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,7 +83,7 @@ public final class AccountReader {
 
     private AccountReader(Connection target, Optional<OriginalTarget> originals, Set<String> kept) {
         this.target = target;
-        this.statements = new Statements(target);
+        this.statements = new Statements(target, AccountReader.class);
         this.originals = originals;
         this.kept = Set.copyOf(kept);
     }
@@ -184,7 +185,8 @@ public final class AccountReader {
             throws IOException, SQLException {
         Owner owner = account.owner();
         statements.execute("copy_unfence");
-        List<String> replaced = statements.queryRow("copy_generation", owner.shard());
+        List<String> replaced =
+                statements.query("copy_generation", owner.shard()).texts().getFirst();
         long rows = 0;
         for (CopyLayout.Table table : layout.tables()) {
             if (!table.name().equals(in.readMessage().getString("table"))) {
@@ -245,14 +247,10 @@ public final class AccountReader {
 
     /** New rows must be numbered after the copied ones. A sequence never goes back, because all accounts share it. */
     private void raiseSequences(String table, Owner owner) throws SQLException {
-        for (List<String> column : statements.query("copy_sequences", table)) {
+        for (List<String> column : statements.query("copy_sequences", table).texts()) {
             String sql =
                     Sql.of(AccountReader.class, "copy_sequence_raise").formatted(column.get(0), table, column.get(1));
-            try (var statement = target.prepareStatement(sql)) {
-                statement.setString(1, column.get(1));
-                statement.setInt(2, owner.shard());
-                statement.execute();
-            }
+            Statements.inline(target).execute(sql, column.get(1), owner.shard());
         }
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.store.transfer;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.schema.AccountTable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,8 +46,8 @@ public final class AccountTables {
 
     /** Deletes an account's rows from one table, and returns their number. */
     static long deleteRows(Connection connection, Owner owner, String table) throws SQLException {
-        try (var statement = connection.prepareStatement("delete from " + table + " where shard_key = ?")) {
-            statement.setInt(1, owner.shard());
+        try (var statement =
+                Statements.inline(connection).prepare("delete from " + table + " where shard_key = ?", owner.shard())) {
             return statement.executeLargeUpdate();
         }
     }

@@ -1,6 +1,7 @@
 package datapunk.lake.store.transfer;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,14 +24,15 @@ record CopyLayout(String version, List<Table> tables) {
     record Table(String name, String columns, String types) {}
 
     static CopyLayout read(Connection connection) throws SQLException {
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, CopyLayout.class);
         List<String> names = new ArrayList<>(AccountTables.list(connection));
         names.addFirst(LOCALITY);
         names.addLast(ACCOUNT);
-        List<Table> tables = statements.query("copy_columns", (Object) names.toArray(String[]::new)).stream()
+        List<Table> tables = statements.query("copy_columns", (Object) names.toArray(String[]::new)).texts().stream()
                 .map(row -> new Table(row.get(0), row.get(1), row.get(2)))
                 .toList();
-        return new CopyLayout(statements.queryRow("copy_version").getFirst(), tables);
+        return new CopyLayout(
+                statements.query("copy_version").texts().getFirst().getFirst(), tables);
     }
 
     JsonObject toJson() {

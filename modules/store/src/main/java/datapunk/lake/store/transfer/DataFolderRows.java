@@ -1,5 +1,6 @@
 package datapunk.lake.store.transfer;
 
+import datapunk.lake.pg.Statements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ public final class DataFolderRows {
 
     /** Works on the folder with this ID, through a connection that has autocommit off. */
     public DataFolderRows(Connection connection, Path data, String id) {
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, DataFolderRows.class);
         this.data = data.toAbsolutePath().normalize();
         this.id = id;
     }
@@ -57,7 +58,7 @@ public final class DataFolderRows {
     }
 
     private List<String> readPaths(String query) throws SQLException {
-        return statements.query(query, id).stream().map(List::getFirst).toList();
+        return statements.query(query, id).list(row -> row.getString(1));
     }
 
     private String[] listEntries() throws IOException {
@@ -68,7 +69,7 @@ public final class DataFolderRows {
 
     /** A restore by a release up to 0fbe4160 left the copies of media with the old folder, so nobody deleted them. */
     private void adoptCopies() throws SQLException {
-        List<List<String>> strays = statements.query("folder_strays", id).stream()
+        List<List<String>> strays = statements.query("folder_strays", id).texts().stream()
                 .filter(row -> Files.exists(data.resolve("uploads").resolve(row.getLast())))
                 .toList();
         if (!strays.isEmpty()) {

@@ -1,6 +1,7 @@
 package datapunk.lake.store.transfer;
 
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.schema.AccountTable.Restore;
 import java.sql.Connection;
@@ -25,22 +26,22 @@ public final class RestoredAccount {
      * @param exists whether the lake has the account, and has not begun to delete it
      */
     public RestoredAccount(Connection backup, Connection lake, Owner owner, boolean exists) {
-        this.backup = new Statements(backup);
-        this.lake = new Statements(lake);
+        this.backup = new Statements(backup, RestoredAccount.class);
+        this.lake = new Statements(lake, RestoredAccount.class);
         this.owner = owner;
         this.exists = exists;
     }
 
     /** Counts the other connections of running lake processes to a database, after waiting for any that are closing. */
     public static int countLakeConnections(Connection connection) throws SQLException {
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, RestoredAccount.class);
         statements.execute("restore_await_stop");
-        return Integer.parseInt(statements.queryRow("restore_connections").getFirst());
+        return Math.toIntExact(statements.queryLong("restore_connections"));
     }
 
     /** Whether an account has moved away from a lake, or is moving from or to it. */
     public static boolean hasMoved(Connection lake, Owner owner) throws SQLException {
-        return !new Statements(lake).query("restore_elsewhere", owner.shard()).isEmpty();
+        return new Statements(lake, RestoredAccount.class).returnsRow("restore_elsewhere", owner.shard());
     }
 
     /** Completes the load, in its transaction. */
@@ -68,13 +69,16 @@ public final class RestoredAccount {
         if (exists) {
             backup.execute(
                     "restore_devices_add",
-                    lake.queryRow("restore_devices", owner.shard()).getFirst());
+                    lake.query("restore_devices", owner.shard())
+                            .texts()
+                            .getFirst()
+                            .getFirst());
         }
     }
 
     /** Counts the account's points in the backup. */
     public long countPoints() throws SQLException {
-        return Long.parseLong(backup.queryRow("restore_points", owner.shard()).getFirst());
+        return backup.queryLong("restore_points", owner.shard());
     }
 
     /**

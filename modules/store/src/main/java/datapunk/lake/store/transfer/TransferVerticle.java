@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.shard.ResidenceApi;
 import datapunk.lake.bus.store.shard.ResidenceApi.Belongings;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.schema.AccountTable;
@@ -69,8 +70,10 @@ public final class TransferVerticle extends VerticleBase {
     }
 
     private Belongings readBelongings(Connection connection, Owner owner) throws SQLException {
-        List<String> row = new Statements(connection)
-                .query("move_belongings", owner.shard(), new String[] {"", places.folder(), places.store()}).stream()
+        List<String> row = new Statements(connection, TransferVerticle.class)
+                        .query("move_belongings", owner.shard(), new String[] {"", places.folder(), places.store()})
+                        .texts()
+                        .stream()
                         .findFirst()
                         .orElseThrow(ResidenceApi.CHANGED::exception);
         return new Belongings(
@@ -83,11 +86,13 @@ public final class TransferVerticle extends VerticleBase {
     }
 
     private static ResidenceApi.RowBytes measure(Connection connection, Owner owner) throws SQLException {
-        String query = new Statements(connection)
-                .queryRow(
+        String query = new Statements(connection, TransferVerticle.class)
+                .query(
                         "move_size",
                         owner.shard(),
                         AccountTables.list(connection).toArray(String[]::new))
+                .texts()
+                .getFirst()
                 .getFirst();
         try (var statement = connection.createStatement();
                 var rows = statement.executeQuery(query)) {
@@ -96,15 +101,16 @@ public final class TransferVerticle extends VerticleBase {
     }
 
     private static Done awaitWriters(Connection connection, Owner owner) throws SQLException {
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, TransferVerticle.class);
         long deadline = System.nanoTime() + WRITER_PATIENCE.toNanos();
-        List<List<String>> earlier = statements.query("move_writers", owner.shard());
+        List<List<String>> earlier =
+                statements.query("move_writers", owner.shard()).texts();
         while (!earlier.isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
                 throw BUSY.exception();
             }
             LockSupport.parkNanos(WRITER_POLL.toNanos());
-            earlier.retainAll(statements.query("move_writers", owner.shard()));
+            earlier.retainAll(statements.query("move_writers", owner.shard()).texts());
         }
         return Done.DONE;
     }
@@ -119,12 +125,13 @@ public final class TransferVerticle extends VerticleBase {
     }
 
     private Done load(Connection connection, ResidenceApi.LoadRows asked) throws SQLException {
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, TransferVerticle.class);
         try {
             new AccountReader(connection).load(asked.source(), account -> {
                 if (!account.equals(asked.owner())
                         || statements
                                 .query("move_receiving", account.shard(), asked.epoch())
+                                .texts()
                                 .isEmpty()) {
                     throw ResidenceApi.CHANGED.exception();
                 }
@@ -139,7 +146,7 @@ public final class TransferVerticle extends VerticleBase {
     /** Adapts the copied rows of an account to this lake, whose originals are at this place. */
     static void adaptRows(Connection connection, Owner owner, long epoch, String place) throws SQLException {
         AccountTables.deleteRows(connection, owner, AccountTable.Move.DROPPED);
-        new Statements(connection).execute("move_arrive", owner.shard(), epoch, place);
+        new Statements(connection, TransferVerticle.class).execute("move_arrive", owner.shard(), epoch, place);
     }
 
     private static FaultException interrupted(IOException error) {

@@ -3,6 +3,7 @@ package datapunk.lake.store.ways;
 import datapunk.lake.model.Fix;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.index.Months;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.move.Move;
@@ -30,10 +31,7 @@ public final class WayRows {
 
     /** Writes all months anew. */
     public void replace(Life life) throws SQLException {
-        try (var s = connection.prepareStatement("delete from way where shard_key = ?")) {
-            s.setInt(1, shard);
-            s.executeUpdate();
-        }
+        Statements.inline(connection).update("delete from way where shard_key = ?", shard);
         CopyWriter copy = copy();
         trace(life, Set.of(), row -> row.write(copy, shard));
         copy.end();
@@ -70,14 +68,10 @@ public final class WayRows {
     }
 
     private void delete(Set<Row> rows) throws SQLException {
-        try (var s = connection.prepareStatement(
-                "delete from way where (shard_key, traffic, detail, cell, month) = (?, ?, ?, ?, ?)")) {
+        try (var s = Statements.inline(connection)
+                .prepare("delete from way where (shard_key, traffic, detail, cell, month) = (?, ?, ?, ?, ?)")) {
             for (Row row : rows) {
-                s.setInt(1, shard);
-                s.setInt(2, row.traffic);
-                s.setInt(3, row.zoom);
-                s.setInt(4, row.cell);
-                s.setInt(5, row.month);
+                Statements.bind(s, shard, row.traffic, row.zoom, row.cell, row.month);
                 s.addBatch();
             }
             s.executeBatch();

@@ -19,6 +19,7 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.RejectedExcerpts;
@@ -58,7 +59,7 @@ final class ChunkCommit {
     ChunkCommit(Connection connection, Owner owner, Running running, boolean hint) {
         this.running = running;
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, ChunkCommit.class);
         this.owner = owner;
         this.shard = owner.shard();
         this.readings = new Readings(connection, shard);

@@ -5,12 +5,12 @@ import datapunk.lake.bus.store.Observations.FeedFixes;
 import datapunk.lake.model.FormerPeriod;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.table.FixTable;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.PositionRedactor;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,24 +24,20 @@ public record DeletedTimes(List<DeletedTime> times) {
 
     /** Those of an account. */
     public static DeletedTimes read(Connection connection, int shard) throws SQLException {
-        var statements = new Statements(connection);
-        List<DeletedTime> times = new ArrayList<>();
-        try (var s = statements.prepare("deleted_times", shard);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                times.add(new DeletedTime(
-                        found.getLong(1),
-                        found.getLong(2),
-                        Optional.ofNullable(found.getString(3)).map(ZoneId::of)));
-            }
-        }
+        var statements = new Statements(connection, DeletedTimes.class);
+        List<DeletedTime> times = statements
+                .query("deleted_times", shard)
+                .list(row -> new DeletedTime(
+                        row.getLong(1),
+                        row.getLong(2),
+                        Optional.ofNullable(row.getString(3)).map(ZoneId::of)));
         return new DeletedTimes(times);
     }
 
     /** Clears the messages in quarantine that may tell of these times. That there were such messages stays. */
     public void clearMessages(Connection connection, int shard) throws SQLException {
         for (DeletedTime time : times) {
-            new Statements(connection).update("messages_deleted", shard, time.start(), time.end());
+            new Statements(connection, DeletedTimes.class).update("messages_deleted", shard, time.start(), time.end());
         }
     }
 

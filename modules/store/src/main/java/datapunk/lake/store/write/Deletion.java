@@ -14,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.pg.CancellableWork;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
@@ -56,7 +57,7 @@ final class Deletion {
 
     Deletion(Connection connection, Owner owner, DeletedTime time, boolean hint) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, Deletion.class);
         this.shard = owner.shard();
         this.time = time;
         this.change = new TransactionChange(statements, owner, hint);
@@ -87,7 +88,7 @@ final class Deletion {
     /** Deletes and rolls the transaction back, so that a preview cannot differ from the deletion. */
     DeletionReport preview(DeletionApi.Options options) throws SQLException {
         Locks.deletion(connection, shard);
-        new Statements(connection).update("fence_bypass"); // nothing is committed
+        new Statements(connection, Deletion.class).update("fence_bypass"); // nothing is committed
         DeletionReport report = apply(options);
         connection.rollback();
         return report;
@@ -141,15 +142,12 @@ final class Deletion {
     private Map<Stream, String> streams() throws SQLException {
         Map<Stream, String> streams = new LinkedHashMap<>();
         String[] kinds = KindCodes.of(Change.ALL_KINDS);
-        try (var s = statements.prepare("streams_of_kinds", shard, kinds);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                var stream = Stream.of(found.getLong(1), found.getString(2), found.getString(3));
-                if (!stream.kind().isMeasured()) {
-                    streams.put(stream, found.getString(3));
-                }
+        statements.query("streams_of_kinds", shard, kinds).forEach(row -> {
+            var stream = Stream.of(row.getLong(1), row.getString(2), row.getString(3));
+            if (!stream.kind().isMeasured()) {
+                streams.put(stream, row.getString(3));
             }
-        }
+        });
         return streams;
     }
 

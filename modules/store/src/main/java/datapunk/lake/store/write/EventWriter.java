@@ -7,6 +7,7 @@ import datapunk.lake.geo.geofence.CrossingDetector.Crossing;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.store.StoreWriteApi.ImportClaim;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -75,7 +76,7 @@ final class ImportClaims implements AutoCloseable {
             if (!lock(c, id)) {
                 return ImportClaim.NONE;
             }
-            try (var s = new Statements(c).prepare("hold_next_term", shard, id, shard, id);
+            try (var s = new Statements(c, ImportClaims.class).prepare("hold_next_term", shard, id, shard, id);
                     var found = s.executeQuery()) {
                 if (found.next()) {
                     terms.put(id, found.getLong(1));
@@ -145,7 +146,7 @@ final class ImportClaims implements AutoCloseable {
     }
 
     private static void letGo(Connection connection, Set<UUID> ids) throws SQLException {
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, ImportClaims.class);
         statements.update("import_let_go", statements.uuids(ids));
     }
 
@@ -198,7 +199,7 @@ final class ImportClaims implements AutoCloseable {
         if (!lock(connection, id)) {
             return false;
         }
-        if (new Statements(connection).returnsRow("hold_same_term", id, term)) {
+        if (new Statements(connection, ImportClaims.class).returnsRow("hold_same_term", id, term)) {
             return true;
         }
         unlock(connection, id);
@@ -206,19 +207,14 @@ final class ImportClaims implements AutoCloseable {
     }
 
     private static boolean lock(Connection connection, UUID id) throws SQLException {
-        try (var s = connection.prepareStatement("select pg_try_advisory_lock(?)")) {
-            s.setLong(1, key(id));
-            try (var rows = s.executeQuery()) {
-                return rows.next() && rows.getBoolean(1);
-            }
+        try (var s = Statements.inline(connection).prepare("select pg_try_advisory_lock(?)", key(id));
+                var rows = s.executeQuery()) {
+            return rows.next() && rows.getBoolean(1);
         }
     }
 
     private static void unlock(Connection connection, UUID id) throws SQLException {
-        try (var s = connection.prepareStatement("select pg_advisory_unlock(?)")) {
-            s.setLong(1, key(id));
-            s.execute();
-        }
+        Statements.inline(connection).execute("select pg_advisory_unlock(?)", key(id));
     }
 
     /**

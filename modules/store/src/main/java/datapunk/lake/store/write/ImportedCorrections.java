@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.timeline.TimelineConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,7 +21,7 @@ final class ImportedCorrections {
 
     ImportedCorrections(Connection connection, Owner owner) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, ImportedCorrections.class);
         this.shard = owner.shard();
     }
 

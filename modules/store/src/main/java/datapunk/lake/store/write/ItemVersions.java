@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.model.Span;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
@@ -18,13 +19,11 @@ record ItemVersions(Connection connection, int shard, ChangeBuilder change) {
     /** Chooses among the versions on the days of an import, whose age is known only when it is complete. */
     void chooseAfter(UUID importId) throws SQLException {
         Map<Stream, List<Integer>> days = new HashMap<>();
-        try (var statement = new Statements(connection).prepare("versions_imported", shard, importId);
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                days.put(Stream.of(rows.getLong(1), rows.getString(2), rows.getString(3)), List.of((Integer[])
-                        rows.getArray(4).getArray()));
-            }
-        }
+        new Statements(connection, ItemVersions.class)
+                .query("versions_imported", shard, importId)
+                .forEach(row ->
+                        days.put(Stream.of(row.getLong(1), row.getString(2), row.getString(3)), List.of((Integer[])
+                                row.getArray(4).getArray())));
         if (days.isEmpty()) {
             return;
         }
@@ -41,15 +40,13 @@ record ItemVersions(Connection connection, int shard, ChangeBuilder change) {
     }
 
     private void choose(Stream stream, Collection<Integer> days) throws SQLException {
-        try (var statement = new Statements(connection)
-                        .prepare("versions_choose", shard, stream.id(), days.toArray(Integer[]::new));
-                var rows = statement.executeQuery()) {
-            while (rows.next()) {
-                change.day(stream, rows.getInt(1));
-                if (rows.getLong(2) != Long.MIN_VALUE) {
-                    change.span(Span.between(rows.getLong(2), rows.getLong(3)));
-                }
-            }
-        }
+        new Statements(connection, ItemVersions.class)
+                .query("versions_choose", shard, stream.id(), days.toArray(Integer[]::new))
+                .forEach(row -> {
+                    change.day(stream, row.getInt(1));
+                    if (row.getLong(2) != Long.MIN_VALUE) {
+                        change.span(Span.between(row.getLong(2), row.getLong(3)));
+                    }
+                });
     }
 }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.RemoveKinds;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.KindCodes;
 import java.sql.Array;
 import java.sql.Connection;
@@ -30,7 +31,7 @@ final class KindRemoval {
 
     KindRemoval(Connection connection, RemoveKinds asked, boolean hint) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, KindRemoval.class);
         this.asked = asked;
         this.shard = asked.owner().shard();
         this.kinds = KindCodes.of(asked.kinds());
@@ -81,18 +82,15 @@ final class KindRemoval {
     /** The imports that are meant; nothing may be writing to them. */
     private List<UUID> imports() throws SQLException {
         List<UUID> imports = new ArrayList<>();
-        try (var s = statements.prepare("kinds_imports", shard, asked.id(), asked.id());
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                if (found.getBoolean(2)) {
-                    throw Fault.user(
-                                    "import-running",
-                                    "An import is still running. Wait for it to finish or cancel it, then try again.")
-                            .exception();
-                }
-                imports.add(found.getObject(1, UUID.class));
+        statements.query("kinds_imports", shard, asked.id(), asked.id()).forEach(row -> {
+            if (row.getBoolean(2)) {
+                throw Fault.user(
+                                "import-running",
+                                "An import is still running. Wait for it to finish or cancel it, then try again.")
+                        .exception();
             }
-        }
+            imports.add(row.getObject(1, UUID.class));
+        });
         if (imports.isEmpty()
                 && asked.id().isPresent()
                 && !statements.returnsRow("import_known", shard, asked.id().get())) {

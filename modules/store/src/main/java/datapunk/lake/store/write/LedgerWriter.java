@@ -15,6 +15,7 @@ import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.deletion.AffectedFiles;
 import datapunk.lake.store.deletion.RejectedExcerpts;
@@ -45,7 +46,7 @@ final class LedgerWriter {
 
     LedgerWriter(Connection connection) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, LedgerWriter.class);
     }
 
     /**
@@ -116,48 +117,40 @@ final class LedgerWriter {
     UnfinishedImports unfinished(Places places, ImportClaims claims, Map<String, Integer> consumers)
             throws SQLException {
         List<UnfinishedImport> imports = new ArrayList<>();
-        try (var s = statements.prepare("import_unfinished");
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                var id = found.getObject(2, UUID.class);
-                boolean acceptFewer = found.getBoolean(7);
-                var request = new OpenImport(
-                        new Owner(found.getInt(1)),
-                        id,
-                        found.getBoolean(3),
-                        StoredJson.inputs(found.getString(4)),
-                        found.getBoolean(5),
-                        KindCodes.of(found.getArray(12)),
-                        Optional.ofNullable(found.getObject(6, UUID.class))
-                                .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
-                        options(found, 13));
-                boolean here = places.reaches(found.getString(8));
-                imports.add(new UnfinishedImport(
-                        request,
-                        claims.term(id),
-                        here,
-                        found.getBoolean(9),
-                        found.getBoolean(10),
-                        found.getInt(11),
-                        Optional.ofNullable(found.getString(15))));
-            }
-        }
+        statements.query("import_unfinished").forEach(row -> {
+            var id = row.getObject(2, UUID.class);
+            boolean acceptFewer = row.getBoolean(7);
+            var request = new OpenImport(
+                    new Owner(row.getInt(1)),
+                    id,
+                    row.getBoolean(3),
+                    StoredJson.inputs(row.getString(4)),
+                    row.getBoolean(5),
+                    KindCodes.of(row.getArray(12)),
+                    Optional.ofNullable(row.getObject(6, UUID.class))
+                            .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
+                    options(row, 13));
+            boolean here = places.reaches(row.getString(8));
+            imports.add(new UnfinishedImport(
+                    request,
+                    claims.term(id),
+                    here,
+                    row.getBoolean(9),
+                    row.getBoolean(10),
+                    row.getInt(11),
+                    Optional.ofNullable(row.getString(15))));
+        });
         return new UnfinishedImports(imports, unindexed(consumers));
     }
 
     /** @param consumers their versions, by name */
     private List<Owner> unindexed(Map<String, Integer> consumers) throws SQLException {
-        List<Owner> owners = new ArrayList<>();
-        try (var s = statements.prepare(
+        return statements
+                .query(
                         "unindexed",
                         connection.createArrayOf("text", consumers.keySet().toArray()),
-                        connection.createArrayOf("int", consumers.values().toArray()));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                owners.add(new Owner(found.getInt(1)));
-            }
-        }
-        return owners;
+                        connection.createArrayOf("int", consumers.values().toArray()))
+                .list(row -> new Owner(row.getInt(1)));
     }
 
     /** @param term term of this process's claim */

@@ -14,6 +14,7 @@ import datapunk.lake.model.table.DayTable;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.model.table.ItemTable;
 import datapunk.lake.model.table.MeasurementTable;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.day.BlockDays;
 import datapunk.lake.store.day.ChangeBuilder;
@@ -51,7 +52,7 @@ public final class ObservationWriter {
     /** Writes into one account. @param changeBuilder receives what changes for readers */
     public ObservationWriter(Connection connection, int shard, ChangeBuilder changeBuilder) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, ObservationWriter.class);
         this.shard = shard;
         this.changeBuilder = changeBuilder;
     }

@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
@@ -32,7 +33,7 @@ public final class ReadingRemoval {
     /** Removes from one account. A journal counts as a reading. */
     public ReadingRemoval(Connection connection, int shard, TransactionChange change) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, ReadingRemoval.class);
         this.shard = shard;
         this.change = change;
     }

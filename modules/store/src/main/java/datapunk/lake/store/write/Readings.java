@@ -14,6 +14,7 @@ import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.CopyReader;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.write.LedgerWriter.Running;
@@ -52,37 +53,34 @@ final class Readings {
 
     Readings(Connection connection, int shard) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, Readings.class);
         this.shard = shard;
     }
 
     /** The readings of a content in the order of their ids; locks them. */
     List<Reading> of(UUID content) throws SQLException {
         List<Reading> readings = new ArrayList<>();
-        try (var s = statements.prepare("readings", shard, content);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                String format = found.getString(2);
-                readings.add(new Reading(
-                        found.getObject(1, UUID.class),
-                        new ReaderVersion(format, found.getInt(3), found.getInt(4)),
-                        found.getBoolean(5),
-                        found.getBoolean(6),
-                        found.getLong(7),
-                        found.getLong(8),
-                        found.getBoolean(9),
-                        StoredJson.counts(found.getString(10)),
-                        found.getObject(11) == null
-                                ? Optional.empty()
-                                : Optional.of(new ReaderVersion(format, found.getInt(11), found.getInt(12))),
-                        found.getBoolean(13),
-                        KindCodes.of(found.getArray(14)),
-                        found.getLong(15),
-                        new ReadSettings(StoredJson.options(found.getString(16)), found.getInt(17), found.getInt(18)),
-                        found.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(found.getLong(19)),
-                        KindCodes.of(found.getArray(20))));
-            }
-        }
+        statements.query("readings", shard, content).forEach(row -> {
+            String format = row.getString(2);
+            readings.add(new Reading(
+                    row.getObject(1, UUID.class),
+                    new ReaderVersion(format, row.getInt(3), row.getInt(4)),
+                    row.getBoolean(5),
+                    row.getBoolean(6),
+                    row.getLong(7),
+                    row.getLong(8),
+                    row.getBoolean(9),
+                    StoredJson.counts(row.getString(10)),
+                    row.getObject(11) == null
+                            ? Optional.empty()
+                            : Optional.of(new ReaderVersion(format, row.getInt(11), row.getInt(12))),
+                    row.getBoolean(13),
+                    KindCodes.of(row.getArray(14)),
+                    row.getLong(15),
+                    new ReadSettings(StoredJson.options(row.getString(16)), row.getInt(17), row.getInt(18)),
+                    row.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(19)),
+                    KindCodes.of(row.getArray(20))));
+        });
         return readings;
     }
 
@@ -247,7 +245,8 @@ final class Readings {
         List<OutdatedReading> found = new ArrayList<>();
         Object[] formats = asked.readers().stream().map(ReaderVersion::format).toArray();
         Object[] versions = asked.readers().stream().map(ReaderVersion::reader).toArray();
-        try (var s = statements.prepare(
+        statements
+                .query(
                         "outdated",
                         connection.createArrayOf("text", formats),
                         connection.createArrayOf("int", versions),
@@ -255,29 +254,24 @@ final class Readings {
                         asked.rules(),
                         asked.masking(),
                         KindCodes.of(TEXT_KINDS),
-                        shard);
-                var rows = s.executeQuery()) {
-            while (rows.next()) {
-                byte[] head = rows.getBytes(4);
-                found.add(new OutdatedReading(
-                        rows.getObject(1, UUID.class),
-                        rows.getString(2),
-                        rows.getObject(3, UUID.class),
-                        head == null ? "" : new String(head, StandardCharsets.ISO_8859_1)));
-            }
-        }
+                        shard)
+                .forEach(row -> {
+                    byte[] head = row.getBytes(4);
+                    found.add(new OutdatedReading(
+                            row.getObject(1, UUID.class),
+                            row.getString(2),
+                            row.getObject(3, UUID.class),
+                            head == null ? "" : new String(head, StandardCharsets.ISO_8859_1)));
+                });
         return new OutdatedReadings(found, inputs(found));
     }
 
     private Map<UUID, List<InputPath>> inputs(List<OutdatedReading> readings) throws SQLException {
         Map<UUID, List<InputPath>> inputs = new HashMap<>();
         Set<UUID> imports = readings.stream().map(OutdatedReading::importId).collect(Collectors.toSet());
-        try (var s = statements.prepare("outdated_inputs", shard, statements.uuids(imports));
-                var rows = s.executeQuery()) {
-            while (rows.next()) {
-                inputs.put(rows.getObject(1, UUID.class), StoredJson.inputs(rows.getString(2)));
-            }
-        }
+        statements
+                .query("outdated_inputs", shard, statements.uuids(imports))
+                .forEach(row -> inputs.put(row.getObject(1, UUID.class), StoredJson.inputs(row.getString(2))));
         return inputs;
     }
 
@@ -295,12 +289,9 @@ final class Readings {
     /** Locks all days that some readings and some streams may change. */
     void lock(Collection<Reading> readings, Collection<Long> streams) throws SQLException {
         var all = new HashSet<>(streams);
-        try (var s = statements.prepare("reading_streams", shard, statements.uuids(ids(readings)));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                all.add(found.getLong(1));
-            }
-        }
+        statements
+                .query("reading_streams", shard, statements.uuids(ids(readings)))
+                .forEach(row -> all.add(row.getLong(1)));
         Locks.streams(connection, shard, all);
     }
 

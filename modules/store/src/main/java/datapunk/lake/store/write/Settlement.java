@@ -1,5 +1,6 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,7 +19,7 @@ final class Settlement {
 
     /** @param importId the import whose reading has ended @param running what it accepts and replaces */
     Settlement(Connection connection, int shard, UUID importId, Running running, TransactionChange change) {
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, Settlement.class);
         this.shard = shard;
         this.importId = importId;
         this.running = running;

@@ -32,6 +32,7 @@ import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.MapConsumer;
@@ -139,7 +140,7 @@ public final class StoreWriter implements AutoCloseable {
     /** Records which file an import is reading. */
     public Done note(CurrentFile file) throws SQLException {
         return writeConnections.transaction(c -> {
-            new Statements(c)
+            new Statements(c, StoreWriter.class)
                     .update("import_current_file", file.name(), file.owner().shard(), file.id());
             return Done.DONE;
         });
@@ -213,7 +214,7 @@ public final class StoreWriter implements AutoCloseable {
         Owner owner = updateIndex.owner();
         Optional<Change> derived = consumers.catchUp(owner, updateIndex.ended());
         return writeConnections
-                .transaction(c -> forgetNames(new Statements(c), owner))
+                .transaction(c -> forgetNames(new Statements(c, StoreWriter.class), owner))
                 .or(() -> derived);
     }
 
@@ -223,13 +224,13 @@ public final class StoreWriter implements AutoCloseable {
             return Optional.empty();
         }
         photos.followTimeline(connection, owner, shown);
-        var statements = new Statements(connection);
+        var statements = new Statements(connection, StoreWriter.class);
         long generation = statements.queryLong("generation_next", owner.shard());
         if (!shown.photoDays().isEmpty()) {
             int[] days = shown.photoDays().stream().mapToInt(Integer::intValue).toArray();
             statements.update("photo_days_changed", owner.shard(), generation, days);
         }
-        return Optional.of(statements.logChange(shown.build(owner, generation), hint));
+        return Optional.of(TransactionChange.logChange(statements, shown.build(owner, generation), hint));
     }
 
     /** Lets everything that is derived be derived again, the next time that consumers catch up. */
@@ -309,7 +310,7 @@ public final class StoreWriter implements AutoCloseable {
                                     "Correction not found. List corrections with GET /api/corrections.")
                             .exception());
             if (gone instanceof Delete) {
-                new Statements(c).update("deletion_taken_back", shard);
+                new Statements(c, StoreWriter.class).update("deletion_taken_back", shard);
             }
             return new Corrected(List.of(takeBack.id()), Optional.empty(), follow(c, takeBack.owner(), List.of(gone)));
         });
@@ -326,7 +327,7 @@ public final class StoreWriter implements AutoCloseable {
         }
         statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard, shard, shard);
         long generation = statements.queryLong("generation_next", shard);
-        return Optional.of(statements.logChange(Change.emptied(owner, generation), hint));
+        return Optional.of(TransactionChange.logChange(statements, Change.emptied(owner, generation), hint));
     }
 
     /** Undoes an import. */
@@ -358,7 +359,7 @@ public final class StoreWriter implements AutoCloseable {
     /** Remembers that no current reader can read these contents. */
     public Done confirm(ConfirmUnread unread) throws SQLException {
         return writeConnections.transaction(c -> {
-            var statements = new Statements(c);
+            var statements = new Statements(c, StoreWriter.class);
             statements.update(
                     "reading_confirm", unread.all(), unread.owner().shard(), statements.uuids(unread.readings()));
             return Done.DONE;

@@ -1,7 +1,10 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Statements;
+import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
@@ -28,7 +31,7 @@ public final class TransactionChange {
 
     /** The change of the transaction on this connection. */
     public TransactionChange(Connection connection, Owner owner, boolean hint) {
-        this(new Statements(connection), owner, hint);
+        this(new Statements(connection, TransactionChange.class), owner, hint);
     }
 
     /** Collects days and cells. */
@@ -60,7 +63,7 @@ public final class TransactionChange {
             int[] changed = days.getValue().stream().mapToInt(Integer::intValue).toArray();
             statements.update("days_changed", owner.shard(), days.getKey(), changed, generation());
         }
-        return Optional.of(statements.logChange(builder.build(owner, generation()), hint, events));
+        return Optional.of(logChange(statements, builder.build(owner, generation()), hint, events));
     }
 
     /** The generation, taken only when something changes: it locks out other writers until the commit. */
@@ -69,5 +72,41 @@ public final class TransactionChange {
             generation = statements.queryLong("generation_next", owner.shard());
         }
         return generation;
+    }
+
+    /** Writes a change into the change log and deletes the oldest. @param hint whether other processes are notified */
+    static Change logChange(Statements statements, Change change, boolean hint) throws SQLException {
+        return logChange(statements, change, hint, new EventWriter(statements, change.owner()));
+    }
+
+    /** The same. @param events of the transaction; they are written, and after them that days have changed */
+    static Change logChange(Statements statements, Change change, boolean hint, EventWriter events)
+            throws SQLException {
+        int shard = change.owner().shard();
+        long generation = change.generation();
+        statements.returnsRow(
+                "change_log",
+                shard,
+                generation,
+                change.isEverything(),
+                change.isEmptied(),
+                change.isErased(),
+                kinds(change),
+                change.days(),
+                change.cells(),
+                Optional.of(change.unchanged().stream().map(Enum::name).toArray(String[]::new)),
+                shard,
+                generation - ChangeLog.KEPT_CHANGES,
+                hint,
+                shard + ":" + generation);
+        events.changed(change).write();
+        return change;
+    }
+
+    /** Null for all kinds, so that those which a later version adds are among them. */
+    private static Optional<String[]> kinds(Change change) {
+        return change.kinds().equals(Change.ALL_KINDS)
+                ? Optional.empty()
+                : Optional.of(change.kinds().stream().map(ObservationKind::code).toArray(String[]::new));
     }
 }

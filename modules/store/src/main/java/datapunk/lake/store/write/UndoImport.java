@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.pg.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -21,7 +22,7 @@ final class UndoImport {
 
     UndoImport(Connection connection, Undo undo, boolean hint) {
         this.connection = connection;
-        this.statements = new Statements(connection);
+        this.statements = new Statements(connection, UndoImport.class);
         this.undo = undo;
         this.shard = undo.owner().shard();
         this.change = new TransactionChange(statements, undo.owner(), hint);
@@ -68,13 +69,6 @@ final class UndoImport {
 
     /** The readings that no other import holds. */
     private Set<UUID> readings() throws SQLException {
-        Set<UUID> readings = new HashSet<>();
-        try (var s = statements.prepare("undo_readings", shard, undo.id());
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                readings.add(found.getObject(1, UUID.class));
-            }
-        }
-        return readings;
+        return new HashSet<>(statements.queryList("undo_readings", UUID.class, shard, undo.id()));
     }
 }

@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
@@ -36,16 +37,15 @@ final class WatchedFolders {
         return writeConnections.read(c -> {
             List<StoredFolder> folders = new ArrayList<>();
             Set<Owner> fenced = new HashSet<>();
-            try (var s = new Statements(c).prepare("folders", dataFolderId);
-                    var found = s.executeQuery()) {
-                while (found.next()) {
-                    folders.add(new StoredFolder(
-                            new Owner(found.getInt(1)), found.getString(2), KindCodes.of(found.getArray(3))));
-                    if (found.getBoolean(4)) {
-                        fenced.add(folders.getLast().owner());
-                    }
-                }
-            }
+            new Statements(c, WatchedFolders.class)
+                    .query("folders", dataFolderId)
+                    .forEach(row -> {
+                        folders.add(new StoredFolder(
+                                new Owner(row.getInt(1)), row.getString(2), KindCodes.of(row.getArray(3))));
+                        if (row.getBoolean(4)) {
+                            fenced.add(folders.getLast().owner());
+                        }
+                    });
             return new StoredFolders(folders, fenced);
         });
     }
@@ -56,7 +56,7 @@ final class WatchedFolders {
         int shard = folder.owner().shard();
         return writeConnections.transaction(c -> {
             String[] without = KindCodes.of(folder.without());
-            var statements = new Statements(c);
+            var statements = new Statements(c, WatchedFolders.class);
             if (statements.update("folder_change", without, shard, dataFolderId, folder.path()) == 0) {
                 statements.update("folder_add", shard, dataFolderId, folder.path(), without);
                 know(c, shard, folder.path(), add.present());
@@ -69,7 +69,7 @@ final class WatchedFolders {
     Done remove(RemoveFolder remove) throws SQLException {
         int shard = remove.owner().shard();
         return writeConnections.transaction(c -> {
-            var statements = new Statements(c);
+            var statements = new Statements(c, WatchedFolders.class);
             if (statements.update("folder_remove", shard, dataFolderId, remove.path()) == 0) {
                 throw Fault.missing(
                                 "folder-unknown",
@@ -85,14 +85,9 @@ final class WatchedFolders {
     /** The known files of a folder. */
     KnownFiles known(ListKnown asked) throws SQLException {
         return writeConnections.read(c -> {
-            List<KnownFile> files = new ArrayList<>();
-            try (var s = new Statements(c)
-                            .prepare("folder_files", asked.owner().shard(), dataFolderId, asked.folder());
-                    var found = s.executeQuery()) {
-                while (found.next()) {
-                    files.add(new KnownFile(found.getString(1), found.getLong(2), found.getLong(3)));
-                }
-            }
+            List<KnownFile> files = new Statements(c, WatchedFolders.class)
+                    .query("folder_files", asked.owner().shard(), dataFolderId, asked.folder())
+                    .list(row -> new KnownFile(row.getString(1), row.getLong(2), row.getLong(3)));
             return new KnownFiles(files);
         });
     }
@@ -109,7 +104,7 @@ final class WatchedFolders {
         String[] paths = files.stream().map(KnownFile::path).toArray(String[]::new);
         Object[] sizes = files.stream().map(KnownFile::size).toArray();
         Object[] changed = files.stream().map(KnownFile::changed).toArray();
-        new Statements(connection)
+        new Statements(connection, WatchedFolders.class)
                 .update(
                         "folder_know",
                         shard,

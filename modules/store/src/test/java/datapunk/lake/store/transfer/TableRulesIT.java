@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.schema.AccountTable.Restore;
 import datapunk.lake.store.schema.RestoredSchema;
@@ -96,7 +97,7 @@ class TableRulesIT {
     void aMoveEmptiesOnlyTheDeclaredTables() throws SQLException {
         fillTables();
         try (Connection connection = Database.at(database.url()).open()) {
-            new Statements(connection).execute("copy_unfence");
+            new Statements(connection, TableRulesIT.class).execute("copy_unfence");
             TransferVerticle.adaptRows(connection, ANNA, 1, "new");
             connection.commit();
         }
