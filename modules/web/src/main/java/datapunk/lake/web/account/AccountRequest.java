@@ -3,9 +3,9 @@ package datapunk.lake.web.account;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.account.AccountName;
 import datapunk.lake.model.account.Home;
+import datapunk.lake.web.request.BodyFields;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,12 +22,8 @@ final class AccountRequest {
 
     /** Fails with {@code body-malformed} if the body has any other than these fields. */
     AccountRequest(JsonObject body, String... fields) {
-        if (!List.of(fields).containsAll(body.fieldNames())) {
-            throw Fault.user(
-                            "body-malformed", "The body may have only these fields: " + String.join(", ", fields) + ".")
-                    .exception();
-        }
-        this.body = body;
+        String usage = "The body may have only these fields: " + String.join(", ", fields) + ".";
+        this.body = new BodyFields(body).explain(usage).allow(fields).json();
     }
 
     /** The name of a new account. */
@@ -76,16 +72,12 @@ final class AccountRequest {
 
     /** How long the invitation is valid. */
     Duration validity() {
-        if (!body.containsKey(SECONDS)) {
-            return DEFAULT_VALIDITY;
-        }
-        if (body.getValue(SECONDS) instanceof Integer seconds && seconds > 0 && seconds <= MAX_VALIDITY.toSeconds()) {
-            return Duration.ofSeconds(seconds);
-        }
-        throw Fault.user(
-                        "body-malformed",
-                        "An invitation is valid for a whole number of seconds between 1 and " + MAX_VALIDITY.toSeconds()
-                                + " (" + MAX_VALIDITY.toDays() + " days).")
-                .exception();
+        return new BodyFields(body)
+                .refuseNull()
+                .explain("An invitation is valid for a whole number of seconds between 1 and "
+                        + MAX_VALIDITY.toSeconds() + " (" + MAX_VALIDITY.toDays() + " days).")
+                .find(SECONDS, Long.class, seconds -> seconds > 0 && seconds <= MAX_VALIDITY.toSeconds())
+                .map(Duration::ofSeconds)
+                .orElse(DEFAULT_VALIDITY);
     }
 }

@@ -9,10 +9,11 @@ import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.Home;
 import datapunk.lake.model.program.CommandName;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
@@ -69,7 +70,7 @@ public final class AccountRoutes {
         serve(router.get(PATH + "/:id/contents"), ctx -> act("contents", member(ctx), new JsonObject()));
         serve(
                 router.post(PATH + "/:id/delete").handler(JsonBody.receiver()),
-                ctx -> act("delete", member(ctx), JsonBody.of(ctx))
+                ctx -> act("delete", member(ctx), BodyFields.read(ctx).json())
                         .onSuccess(_ -> ctx.response().setStatusCode(202)));
     }
 
@@ -79,7 +80,8 @@ public final class AccountRoutes {
         respond(router.get(path), _ -> local.list().map(AccountRoutes::wrap));
         respond(
                 router.put(path + "/:id").handler(JsonBody.receiver()),
-                ctx -> local.add(member(ctx), new AccountRequest(JsonBody.of(ctx), AccountRequest.NAME).name()));
+                ctx -> local.add(
+                        member(ctx), new AccountRequest(BodyFields.read(ctx).json(), AccountRequest.NAME).name()));
         respond(
                 router.post(path + "/:id/:action").handler(JsonBody.receiver()),
                 ctx -> local.act(Params.path(ctx, "action"), member(ctx), optionalBody(ctx)));
@@ -115,8 +117,8 @@ public final class AccountRoutes {
 
     private Future<JsonObject> addMember(RoutingContext ctx) {
         requireSignIn();
-        var request =
-                new AccountRequest(JsonBody.of(ctx), AccountRequest.NAME, AccountRequest.SECONDS, AccountRequest.HOME);
+        var request = new AccountRequest(
+                BodyFields.read(ctx).json(), AccountRequest.NAME, AccountRequest.SECONDS, AccountRequest.HOME);
         JsonObject invitation =
                 JsonObject.of(AccountRequest.SECONDS, (int) request.validity().toSeconds());
         String name = request.name();
@@ -151,7 +153,7 @@ public final class AccountRoutes {
     }
 
     private static JsonObject optionalBody(RoutingContext ctx) {
-        return ctx.body().isEmpty() ? new JsonObject() : JsonBody.of(ctx);
+        return BodyFields.readOptional(ctx).json();
     }
 
     /** The account in the path. A browser must not be able to sign others in as the administrator. */

@@ -1,18 +1,16 @@
 package datapunk.lake.web.alerts;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -56,58 +54,30 @@ public final class AlertRoutes {
     }
 
     private static AlertApi.ChangeRule ruleChange(RoutingContext ctx) {
-        JsonObject body = body(ctx, "enabled", "threshold");
-        if (body.containsKey("enabled") && !(body.getValue("enabled") instanceof Boolean)) {
-            throw invalid(body, "enabled", "true or false");
-        }
+        BodyFields body = body(ctx, "enabled", "threshold");
         return new AlertApi.ChangeRule(
-                Params.path(ctx, "rule"), Optional.ofNullable(body.getBoolean("enabled")), number(body, "threshold"));
+                Params.path(ctx, "rule"), body.find("enabled", Boolean.class), body.find("threshold", Long.class));
     }
 
     private static AlertApi.Mute mute(RoutingContext ctx) {
-        JsonObject body = body(ctx, "minutes");
-        Optional<Long> minutes = number(body, "minutes");
-        if (minutes.filter(value -> value < 1 || value > LONGEST_SILENCE_MINUTES)
-                .isPresent()) {
-            throw invalid(body, "minutes", "1 to " + LONGEST_SILENCE_MINUTES + " (one year)");
-        }
+        BodyFields body = body(ctx, "minutes");
+        String range = "1 to " + LONGEST_SILENCE_MINUTES + " (one year)";
+        Optional<Long> minutes = body.find("minutes", Long.class)
+                .flatMap(_ -> body.find("minutes", Long.class, range, n -> n >= 1 && n <= LONGEST_SILENCE_MINUTES));
         return new AlertApi.Mute(id(ctx), minutes.map(Duration::ofMinutes));
     }
 
-    private static JsonObject body(RoutingContext ctx, String... fields) {
-        JsonObject body = JsonBody.of(ctx);
-        for (String name : body.fieldNames()) {
-            if (!List.of(fields).contains(name)) {
-                throw Fault.user(
-                                "body-malformed",
-                                "Unknown field \"" + name + "\". Use " + String.join(" or ", fields) + ".")
-                        .exception();
-            }
-        }
-        return body;
-    }
-
-    private static Optional<Long> number(JsonObject body, String name) {
-        Object value = body.getValue(name);
-        if (body.containsKey(name) && !(value instanceof Integer || value instanceof Long)) {
-            throw invalid(body, name, "a whole number");
-        }
-        return Optional.ofNullable(body.getLong(name));
-    }
-
-    private static FaultException invalid(JsonObject body, String name, String expected) {
-        return Fault.user(
-                        "body-malformed",
-                        "Invalid value " + Json.encode(body.getValue(name)) + " for " + name + ". Use " + expected
-                                + ".")
-                .exception();
+    private static BodyFields body(RoutingContext ctx, String... fields) {
+        var body = BodyFields.read(ctx).refuseNull();
+        body.allow(
+                List.of(fields),
+                name -> BodyFields.describe(
+                        "Unknown field \"" + name + "\". Use " + String.join(" or ", fields) + "."));
+        return body.explain((name, expected) -> BodyFields.describe("Invalid value "
+                + Json.encode(body.json().getValue(name)) + " for " + name + ". Use " + expected + "."));
     }
 
     private static UUID id(RoutingContext ctx) {
-        try {
-            return UUID.fromString(Params.path(ctx, "id"));
-        } catch (IllegalArgumentException _) {
-            throw Params.malformed("id", "must be an alert ID from GET /api/alerts.");
-        }
+        return Params.readId(ctx, () -> Params.malformed("id", "must be an alert ID from GET /api/alerts."));
     }
 }

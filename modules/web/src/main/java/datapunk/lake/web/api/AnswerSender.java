@@ -12,6 +12,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
 import datapunk.lake.web.export.ListPages;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import io.vertx.core.Future;

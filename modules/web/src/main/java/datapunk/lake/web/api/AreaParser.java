@@ -2,6 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.model.Shape;
+import datapunk.lake.web.request.Params;
 import java.util.Arrays;
 import java.util.Optional;
 import org.locationtech.jts.geom.Coordinate;

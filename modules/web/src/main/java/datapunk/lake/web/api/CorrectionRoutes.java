@@ -11,15 +11,15 @@ import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.json.DecodeException;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Lets people correct their own life, and take that back. */
 public final class CorrectionRoutes {
@@ -64,35 +64,25 @@ public final class CorrectionRoutes {
     }
 
     private static List<JsonObject> corrections(RoutingContext ctx) {
-        try {
-            @Nullable JsonObject body = ctx.body().asJsonObject();
-            if (body != null && body.getValue("corrections") instanceof JsonArray list && isPossible(list.size())) {
-                return list.stream()
-                        .map(one -> one == null ? new JsonObject() : (JsonObject) one)
-                        .toList();
-            }
-        } catch (DecodeException | ClassCastException e) {
-            // Answered below.
-        }
-        throw Fault.user(
-                        "correction-malformed",
-                        "Send {\"corrections\": [...]} with 1 to " + MOST
-                                + " corrections. See /api/openapi.yaml for the format.")
-                .exception();
-    }
-
-    private static boolean isPossible(int count) {
-        return count > 0 && count <= MOST;
+        Fault usage = Fault.user(
+                "correction-malformed",
+                "Send {\"corrections\": [...]} with 1 to " + MOST
+                        + " corrections. See /api/openapi.yaml for the format.");
+        JsonArray sent = BodyFields.read(ctx.body().buffer(), usage)
+                .require("corrections", JsonArray.class, list -> !list.isEmpty() && list.size() <= MOST);
+        return sent.stream()
+                .map(one -> switch (one) {
+                    case null -> new JsonObject();
+                    case JsonObject object -> object;
+                    default -> throw usage.exception();
+                })
+                .toList();
     }
 
     private void takeBack(RoutingContext ctx) {
-        UUID id;
-        try {
-            id = UUID.fromString(ctx.pathParam("id"));
-        } catch (IllegalArgumentException e) {
-            throw Fault.user("correction-unknown", "Correction not found. List corrections with GET /api/corrections.")
-                    .exception();
-        }
+        var unknown =
+                Fault.user("correction-unknown", "Correction not found. List corrections with GET /api/corrections.");
+        UUID id = Params.readId(ctx, unknown::exception);
         bus.ask(StoreApi.TAKE_BACK, new StoreApi.TakeBack(Caller.of(ctx).owner(), id))
                 .onSuccess(done -> ctx.response().setStatusCode(204).end())
                 .onFailure(ctx::fail);

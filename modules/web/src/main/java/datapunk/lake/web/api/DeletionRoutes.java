@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;

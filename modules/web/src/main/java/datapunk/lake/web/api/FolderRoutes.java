@@ -2,7 +2,6 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.FolderApi;
 import datapunk.lake.bus.ingest.FolderApi.LeaveFolder;
 import datapunk.lake.bus.ingest.FolderApi.ListWatched;
@@ -10,7 +9,9 @@ import datapunk.lake.bus.ingest.FolderApi.WatchFolder;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -37,8 +38,7 @@ public final class FolderRoutes {
         Caller caller = Caller.of(ctx);
         if (!(ImportRequest.of(ctx.body().buffer()) instanceof ImportRequest.Paths paths)
                 || paths.inputs().size() != 1) {
-            throw Fault.user("body-malformed", "Send {\"paths\": [\"/…\"]} with one folder on the server.")
-                    .exception();
+            throw BodyFields.malformed("Send {\"paths\": [\"/…\"]} with one folder on the server.");
         }
         var folder = ImportRoutes.local(caller, paths.inputs()).getFirst().path();
         send(ctx, bus.ask(FolderApi.WATCH, new WatchFolder(caller.owner(), folder, KindGroup.of(paths.without()))));

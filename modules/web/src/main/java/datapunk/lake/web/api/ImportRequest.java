@@ -1,14 +1,16 @@
 package datapunk.lake.web.api;
 
-import datapunk.lake.bus.Fault;
+import static datapunk.lake.web.request.BodyFields.malformed;
+
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.objects.bucket.BucketUrl;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.upload.UploadName;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.InvalidPathException;
@@ -45,7 +47,7 @@ sealed interface ImportRequest {
     /** Reads a body; fault {@code body-malformed}. */
     static ImportRequest of(@Nullable Buffer body) {
         try {
-            var json = new JsonObject(body == null ? Buffer.buffer() : body);
+            var json = BodyFields.read(body, BodyFields.describe(FORM)).json();
             boolean byPath = json.containsKey("paths");
             if (byPath == json.containsKey("uploads")) {
                 throw malformed(FORM);
@@ -60,7 +62,7 @@ sealed interface ImportRequest {
             return byPath
                     ? new Paths(paths(items), without, options)
                     : new Uploaded(uploads(items), Optional.ofNullable(json.getBoolean("keep")), without, options);
-        } catch (DecodeException | ClassCastException e) {
+        } catch (ClassCastException e) {
             throw malformed(FORM);
         }
     }
@@ -127,9 +129,5 @@ sealed interface ImportRequest {
                     Uploads.key(key), announced ? "" : UploadName.shown(name == null ? "" : name), bytes));
         }
         return sent;
-    }
-
-    private static RuntimeException malformed(String sentence) {
-        return Fault.user("body-malformed", sentence).exception();
     }
 }

@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.store.EntryQuestions.Listening;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import java.util.List;

@@ -1,6 +1,7 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.web.request.Params;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.problem.AddressCheck;
+import datapunk.lake.web.request.Params;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.Router;

@@ -1,7 +1,8 @@
 package datapunk.lake.web.api;
 
+import static datapunk.lake.web.request.BodyFields.malformed;
+
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
@@ -10,16 +11,16 @@ import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Selection;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -45,15 +46,13 @@ public record RemovalRoutes(Bus bus) {
 
     private void delete(RoutingContext ctx) {
         Selection selection = selection(ctx, DELETE_FIELDS);
-        JsonObject body = JsonBody.of(ctx);
-        if (!(body.getValue("dryRun", false) instanceof Boolean dryRun)) {
-            throw malformed("dryRun must be true or false.");
-        }
-        if (!(body.getValue("attachments", false) instanceof Boolean attachments)) {
-            throw malformed("attachments must be true or false.");
-        }
+        var body = BodyFields.read(ctx)
+                .refuseNull()
+                .explain((field, expected) -> BodyFields.describe(field + " must be " + expected + "."));
+        boolean dryRun = body.find("dryRun", Boolean.class).orElse(false);
+        boolean attachments = body.find("attachments", Boolean.class).orElse(false);
         OriginalsPolicy originals = Stream.of(OriginalsPolicy.values())
-                .filter(policy -> policy.name().toLowerCase(Locale.ROOT).equals(body.getValue("originals", "auto")))
+                .filter(policy -> RecordJson.toCode(policy).equals(body.json().getValue("originals", "auto")))
                 .findFirst()
                 .orElseThrow(() -> malformed("originals must be auto, keep or drop."));
         var account = new MediaApi.Account(selection.owner());
@@ -71,17 +70,10 @@ public record RemovalRoutes(Bus bus) {
     }
 
     private static Selection selection(RoutingContext ctx, Set<String> fields) {
-        JsonObject body = JsonBody.of(ctx);
-        for (String name : body.fieldNames()) {
-            if (!fields.contains(name)) {
-                throw malformed("Unknown field \"" + Params.brief(name) + "\".");
-            }
-        }
-        if (!(body.getValue("ids") instanceof JsonArray texts)
-                || texts.isEmpty()
-                || texts.size() > RemovalApi.MAX_IDS) {
-            throw malformed("ids must be a list of 1 to " + RemovalApi.MAX_IDS + " IDs.");
-        }
+        var body = BodyFields.read(ctx).refuseNull();
+        body.allow(fields, name -> BodyFields.describe("Unknown field \"" + Params.brief(name) + "\"."));
+        JsonArray texts = body.explain("ids must be a list of 1 to " + RemovalApi.MAX_IDS + " IDs.")
+                .require("ids", JsonArray.class, list -> !list.isEmpty() && list.size() <= RemovalApi.MAX_IDS);
         List<ItemId> ids = texts.stream()
                 .map(String::valueOf)
                 .map(text -> ItemId.parse(text)
@@ -89,10 +81,9 @@ public record RemovalRoutes(Bus bus) {
                         .orElseThrow(() -> malformed(
                                 "\"" + Params.brief(text) + "\" is not the ID of an item or a conversation.")))
                 .toList();
-        if (!(body.getValue("zone", "UTC") instanceof String zone)
-                || !ZoneId.getAvailableZoneIds().contains(zone)) {
-            throw malformed("zone must be a time zone such as Europe/Berlin.");
-        }
+        String zone = body.explain("zone must be a time zone such as Europe/Berlin.")
+                .find("zone", String.class, ZoneId.getAvailableZoneIds()::contains)
+                .orElse("UTC");
         return new Selection(Caller.of(ctx).owner(), ids, ZoneId.of(zone));
     }
 
@@ -100,10 +91,6 @@ public record RemovalRoutes(Bus bus) {
         return text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")
                 ? Optional.of(new ItemId(ItemId.NO_TIME, UUID.fromString(text)))
                 : Optional.empty();
-    }
-
-    private static RuntimeException malformed(String detail) {
-        return Fault.user("body-malformed", detail).exception();
     }
 
     private void list(RoutingContext ctx) {

@@ -4,9 +4,9 @@ import static datapunk.lake.web.audit.AuditRule.on;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.audit.AuditAction;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.Params;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -87,15 +87,15 @@ final class AuditRules {
     }
 
     private static Function<RoutingContext, String> field(String name) {
-        return ctx -> Objects.toString(JsonBody.of(ctx).getValue(name), "");
+        return ctx -> Objects.toString(BodyFields.read(ctx).json().getValue(name), "");
     }
 
     private static Predicate<RoutingContext> isTrue(String name) {
-        return ctx -> Boolean.TRUE.equals(JsonBody.of(ctx).getValue(name));
+        return ctx -> Boolean.TRUE.equals(BodyFields.read(ctx).json().getValue(name));
     }
 
     private static String countIds(RoutingContext ctx) {
-        return Integer.toString(JsonBody.of(ctx).getJsonArray("ids").size());
+        return Integer.toString(BodyFields.read(ctx).json().getJsonArray("ids").size());
     }
 
     /** Any other part of a URL can hold a secret. The braces are a tile server's placeholders. */

@@ -1,26 +1,27 @@
 package datapunk.lake.web.auth;
 
+import static datapunk.lake.web.request.BodyFields.malformed;
+
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.KeyApi.ApiKey;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.kind.KindGroup;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +31,6 @@ public final class KeyRoutes {
     /** Ten years, with their leap days. */
     private static final Duration MAX_VALIDITY = Duration.ofDays(3653);
 
-    private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
     private static final String KINDS =
             Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
 
@@ -56,10 +56,9 @@ public final class KeyRoutes {
     }
 
     private void create(RoutingContext ctx) {
-        JsonObject body = JsonBody.of(ctx);
-        if (!Set.of("name", "kinds", "expires").containsAll(body.fieldNames())) {
-            throw malformed("A key has only the fields \"name\", \"kinds\" and \"expires\".");
-        }
+        var body = BodyFields.read(ctx)
+                .explain("A key has only the fields \"name\", \"kinds\" and \"expires\".")
+                .allow("name", "kinds", "expires");
         String secret = Authenticator.KEY_PREFIX + Token.random(KEY_BYTES);
         var request = new KeyApi.CreateKey(
                 Caller.of(ctx).owner(),
@@ -74,31 +73,25 @@ public final class KeyRoutes {
     }
 
     private void revoke(RoutingContext ctx) {
-        UUID id;
-        try {
-            id = UUID.fromString(ctx.pathParam("id"));
-        } catch (IllegalArgumentException e) {
-            throw Fault.missing("api-key-not-found", "API key not found. Use an ID from GET /api/keys.")
-                    .exception();
-        }
+        var unknown = Fault.missing("api-key-not-found", "API key not found. Use an ID from GET /api/keys.");
+        UUID id = Params.readId(ctx, unknown::exception);
         bus.ask(KeyApi.REVOKE, new KeyApi.RevokeKey(Caller.of(ctx).owner(), id))
                 .onSuccess(
                         key -> Audit.record(bus, ctx, key.account().owner(), AuditAction.API_KEY_REVOKED, key.name()))
                 .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);
     }
 
-    private static String name(JsonObject body) {
-        if (body.getValue("name") instanceof String name
-                && NAME.matcher(name.strip()).matches()) {
-            return name.strip();
-        }
-        throw malformed("A key needs a name of 1 to 100 characters, without control characters.");
+    private static String name(BodyFields body) {
+        String usage = "A key needs a name of 1 to 100 characters, without control characters.";
+        return body.explain(usage)
+                .findLine("name")
+                .filter(name -> !name.isEmpty())
+                .orElseThrow(() -> malformed(usage));
     }
 
-    private static List<KindGroup> kinds(JsonObject body) {
-        if (!(body.getValue("kinds") instanceof JsonArray codes) || codes.isEmpty()) {
-            throw malformed("A key needs a list of the kinds of data that it may read. Choose from: " + KINDS + ".");
-        }
+    private static List<KindGroup> kinds(BodyFields body) {
+        String usage = "A key needs a list of the kinds of data that it may read. Choose from: " + KINDS + ".";
+        JsonArray codes = body.explain(usage).require("kinds", JsonArray.class, list -> !list.isEmpty());
         return codes.stream()
                 .map(String::valueOf)
                 .map(code -> KindGroup.of(code)
@@ -111,26 +104,15 @@ public final class KeyRoutes {
                 .toList();
     }
 
-    private static Optional<Instant> readExpiry(JsonObject body) {
-        return Optional.ofNullable(body.getValue("expires")).map(value -> {
-            Instant expires;
-            try {
-                expires = Instant.parse(value.toString()).truncatedTo(ChronoUnit.SECONDS);
-            } catch (DateTimeException _) {
-                throw malformed(
-                        "expires must be a timestamp such as 2030-01-31T00:00:00Z. Omit it for a key that never expires.");
-            }
-            Instant now = Instant.now();
-            if (!expires.isAfter(now) || expires.isAfter(now.plus(MAX_VALIDITY))) {
-                throw malformed(
-                        "expires must be in the future, by at most 10 years. Omit it for a key that never expires.");
-            }
-            return expires;
-        });
-    }
-
-    private static RuntimeException malformed(String detail) {
-        return Fault.user("body-malformed", detail).exception();
+    private static Optional<Instant> readExpiry(BodyFields body) {
+        String advice = " Omit it for a key that never expires.";
+        Optional<Instant> expires = body.explain("expires must be a timestamp such as 2030-01-31T00:00:00Z." + advice)
+                .parse("expires", "a timestamp", text -> Instant.parse(text).truncatedTo(ChronoUnit.SECONDS));
+        Instant now = Instant.now();
+        if (expires.stream().anyMatch(time -> !time.isAfter(now) || time.isAfter(now.plus(MAX_VALIDITY)))) {
+            throw malformed("expires must be in the future, by at most 10 years." + advice);
+        }
+        return expires;
     }
 
     private static JsonObject json(ApiKey key) {

@@ -10,19 +10,19 @@ import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.program.CommandName;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Signing in and out, who is signed in, and the sessions of all browsers of an account. */
 public final class SessionRoutes {
@@ -112,12 +112,8 @@ public final class SessionRoutes {
     }
 
     private void endOne(RoutingContext ctx) {
-        try {
-            end(ctx, Optional.of(UUID.fromString(ctx.pathParam("id"))), Optional.empty());
-        } catch (IllegalArgumentException e) {
-            throw Fault.missing("session-unknown", "Session not found. List sessions with GET /api/sessions.")
-                    .exception();
-        }
+        var unknown = Fault.missing("session-unknown", "Session not found. List sessions with GET /api/sessions.");
+        end(ctx, Optional.of(Params.readId(ctx, unknown::exception)), Optional.empty());
     }
 
     private void end(RoutingContext ctx, Optional<UUID> id, Optional<String> secretHash) {
@@ -165,22 +161,10 @@ public final class SessionRoutes {
 
     /** The token or code in the body of a sign-in; fault {@code body-malformed}. */
     public static String token(RoutingContext ctx) {
-        try {
-            @Nullable JsonObject body = ctx.body().asJsonObject();
-            if (body != null && body.getValue("token") instanceof String token && token.matches("[!-~]{1,512}")) {
-                return token;
-            }
-        } catch (DecodeException | ClassCastException e) {
-            throw malformed();
-        }
-        throw malformed();
-    }
-
-    private static RuntimeException malformed() {
-        return Fault.user(
-                        "body-malformed",
-                        "Send {\"token\": \"…\"} with the access token printed at the first start, or the code from"
-                                + " a sign-in link.")
-                .exception();
+        Fault usage = BodyFields.describe(
+                "Send {\"token\": \"…\"} with the access token printed at the first start, or the code from"
+                        + " a sign-in link.");
+        return BodyFields.read(ctx.body().buffer(), usage)
+                .require("token", String.class, token -> token.matches("[!-~]{1,512}"));
     }
 }

@@ -3,9 +3,8 @@ package datapunk.lake.web.cache;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.cache.CacheApi.ConfigureRegion;
 import datapunk.lake.bus.cache.CacheApi.SwitchWarmer;
+import datapunk.lake.web.request.BodyFields;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,83 +18,35 @@ final class RegionChangeParser {
     private RegionChangeParser() {}
 
     static ConfigureRegion of(String region, @Nullable Buffer body) {
-        JsonObject json = json(body, "Send at least one of " + String.join(", ", FIELDS) + " as JSON.");
-        for (String field : json.fieldNames()) {
-            if (!FIELDS.contains(field)) {
-                throw wrong(field, "is not a known field. Use " + String.join(", ", FIELDS));
-            }
+        Fault usage = BodyFields.describe("Send at least one of " + String.join(", ", FIELDS) + " as JSON.");
+        BodyFields fields = BodyFields.read(body, usage)
+                .allow(FIELDS, field -> wrong(field, "is not a known field. Use " + String.join(", ", FIELDS)))
+                .explain((field, expected) -> wrong(field, "must be " + expected));
+        if (fields.json().isEmpty()) {
+            throw usage.exception();
         }
+        BodyFields strict = fields.refuseNull();
         return new ConfigureRegion(
                 region,
-                text(json, "policy"),
-                json.containsKey("bytes") ? OptionalLong.of(whole(json, "bytes")) : OptionalLong.empty(),
-                ttl(json),
-                text(json, "level"),
-                flag(json, "redis"),
-                flag(json, "warming"));
+                strict.find("policy", String.class),
+                strict.find("bytes", Long.class).map(OptionalLong::of).orElse(OptionalLong.empty()),
+                ttl(fields),
+                strict.find("level", String.class),
+                strict.find("redis", Boolean.class),
+                strict.find("warming", Boolean.class));
     }
 
     static SwitchWarmer warmer(@Nullable Buffer body) {
-        String form = "Send {\"on\": true} or {\"on\": false}.";
-        if (json(body, form).getValue("on") instanceof Boolean on) {
-            return new SwitchWarmer(on);
-        }
-        throw malformed(form);
+        Fault usage = BodyFields.describe("Send {\"on\": true} or {\"on\": false}.");
+        return new SwitchWarmer(BodyFields.read(body, usage).require("on", Boolean.class));
     }
 
-    private static JsonObject json(@Nullable Buffer body, String form) {
-        try {
-            var json = new JsonObject(body == null ? Buffer.buffer() : body);
-            if (!json.isEmpty()) {
-                return json;
-            }
-        } catch (DecodeException e) {
-            throw malformed(form);
-        }
-        throw malformed(form);
+    private static Optional<Duration> ttl(BodyFields fields) {
+        long seconds = fields.find("ttlSeconds", Long.class).orElse(0L);
+        return fields.json().containsKey("ttlSeconds") ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
     }
 
-    private static Optional<String> text(JsonObject json, String field) {
-        if (!json.containsKey(field)) {
-            return Optional.empty();
-        }
-        if (json.getValue(field) instanceof String text) {
-            return Optional.of(text);
-        }
-        throw wrong(field, "must be a string");
-    }
-
-    private static Optional<Boolean> flag(JsonObject json, String field) {
-        if (!json.containsKey(field)) {
-            return Optional.empty();
-        }
-        if (json.getValue(field) instanceof Boolean flag) {
-            return Optional.of(flag);
-        }
-        throw wrong(field, "must be true or false");
-    }
-
-    private static long whole(JsonObject json, String field) {
-        Object value = json.getValue(field);
-        if (value instanceof Integer || value instanceof Long) {
-            return ((Number) value).longValue();
-        }
-        throw wrong(field, "must be a whole number");
-    }
-
-    private static Optional<Duration> ttl(JsonObject json) {
-        String field = "ttlSeconds";
-        if (!json.containsKey(field)) {
-            return Optional.empty();
-        }
-        return Optional.of(json.getValue(field) == null ? Duration.ZERO : Duration.ofSeconds(whole(json, field)));
-    }
-
-    private static RuntimeException wrong(String field, String sentence) {
-        return Fault.user("region-setting-wrong", field + " " + sentence + ".").exception();
-    }
-
-    private static RuntimeException malformed(String sentence) {
-        return Fault.user("body-malformed", sentence).exception();
+    private static Fault wrong(String field, String sentence) {
+        return Fault.user("region-setting-wrong", field + " " + sentence + ".");
     }
 }

@@ -5,9 +5,8 @@ import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.model.live.SpeedUnit;
+import datapunk.lake.web.request.BodyFields;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -45,30 +44,14 @@ final class DeviceRequest {
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final JsonObject json;
+    private final BodyFields body;
 
     /** @param members the only ones that it may have */
     DeviceRequest(@Nullable Buffer body, List<String> members) {
-        json = parse(body);
-        for (String member : json.fieldNames()) {
-            if (!members.contains(member)) {
-                throw malformed("The body can only have the fields " + String.join(", ", members) + ".");
-            }
-        }
-    }
-
-    private static JsonObject parse(@Nullable Buffer body) {
-        try {
-            if (body == null || body.length() == 0) {
-                return new JsonObject();
-            }
-            if (Json.decodeValue(body) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (DecodeException e) {
-            // Answered below.
-        }
-        throw malformed("Send a JSON object such as {\"name\": \"My phone\", \"app\": \"owntracks\"}.");
+        Fault usage = describe("Send a JSON object such as {\"name\": \"My phone\", \"app\": \"owntracks\"}.");
+        this.body = BodyFields.read(body == null || body.length() == 0 ? Buffer.buffer("{}") : body, usage)
+                .allow(members, _ -> describe("The body can only have the fields " + String.join(", ", members) + "."))
+                .explain((field, expected) -> describe(field + " must be " + expected + "."));
     }
 
     /** The profile of a new device. A Traccar server forwards unless the request says otherwise. */
@@ -81,15 +64,15 @@ final class DeviceRequest {
     Device.Profile change(Device.Profile before) {
         MessageSettings settings = before.settings();
         return new Device.Profile(
-                json.containsKey("name") || before.name().isEmpty() ? name() : before.name(),
+                body.json().containsKey("name") || before.name().isEmpty() ? name() : before.name(),
                 flag("own", before.own()),
                 flag("forwards", before.forwards()),
                 flag("friends", before.friends()),
                 new MessageSettings(
                         app().orElse(settings.app()),
-                        json.containsKey("speedUnit") ? speedUnit() : settings.speedUnit(),
-                        json.containsKey("secret") ? secret() : settings.secret(),
-                        json.containsKey("mapping") ? mapping() : settings.mapping()));
+                        body.json().containsKey("speedUnit") ? speedUnit() : settings.speedUnit(),
+                        body.json().containsKey("secret") ? secret() : settings.secret(),
+                        body.json().containsKey("mapping") ? mapping() : settings.mapping()));
     }
 
     /** The key that the person brings, or else a new one. */
@@ -162,7 +145,7 @@ final class DeviceRequest {
     }
 
     private Map<String, String> mapping() {
-        Object given = Objects.requireNonNullElseGet(json.getValue("mapping"), JsonObject::new);
+        Object given = Objects.requireNonNullElseGet(body.json().getValue("mapping"), JsonObject::new);
         if (given instanceof JsonObject fields
                 && fields.size() <= MOST_MAPPED
                 && fields.stream().allMatch(DeviceRequest::isMapped)) {
@@ -178,18 +161,11 @@ final class DeviceRequest {
     }
 
     private boolean flag(String member, boolean otherwise) {
-        if (json.getValue(member, otherwise) instanceof Boolean value) {
-            return value;
-        }
-        throw malformed(member + " must be true or false.");
+        return body.refuseNull().find(member, Boolean.class).orElse(otherwise);
     }
 
     private Optional<String> text(String member) {
-        return switch (json.getValue(member)) {
-            case null -> Optional.empty();
-            case String text -> Optional.of(text);
-            default -> throw malformed(member + " must be a string.");
-        };
+        return body.find(member, String.class);
     }
 
     private static RuntimeException notAmong(String member, Stream<String> codes) {
@@ -197,6 +173,10 @@ final class DeviceRequest {
     }
 
     private static RuntimeException malformed(String sentence) {
-        return Fault.user("device-malformed", sentence).exception();
+        return describe(sentence).exception();
+    }
+
+    private static Fault describe(String sentence) {
+        return Fault.user("device-malformed", sentence);
     }
 }

@@ -1,12 +1,12 @@
 package datapunk.lake.web.diagnostics;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -68,14 +68,8 @@ public final class DiagnosticsRoutes {
     }
 
     private static <T> T onlyField(RoutingContext ctx, String name, Class<T> type, String example) {
-        JsonObject body = JsonBody.of(ctx);
-        if (body.size() != 1 || !type.isInstance(body.getValue(name))) {
-            throw Fault.user(
-                            "body-malformed",
-                            "Send a body with one field, such as {\"" + name + "\": " + example + "}.")
-                    .exception();
-        }
-        return type.cast(body.getValue(name));
+        String usage = "Send a body with one field, such as {\"" + name + "\": " + example + "}.";
+        return BodyFields.read(ctx).explain(usage).allow(name).require(name, type);
     }
 
     private static <T> Future<T> uncached(RoutingContext ctx, Future<T> answer) {

@@ -4,7 +4,7 @@ import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.live.Event;
 import datapunk.lake.bus.store.live.EventFilter;
 import datapunk.lake.web.api.AreaParser;
-import datapunk.lake.web.api.Params;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -11,26 +11,25 @@ import datapunk.lake.bus.store.live.WebhookApi.WebhookStatus;
 import datapunk.lake.bus.store.live.WebhookApi.WebhookTested;
 import datapunk.lake.edge.outbound.Poster;
 import datapunk.lake.edge.outbound.Signature;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Adds, lists, tests and removes the webhooks of an account. */
 public final class WebhookRoutes {
     private static final int BODY_LIMIT = 32 * 1024;
-    private static final Fault MALFORMED = Fault.user(
-            "body-malformed",
+    private static final Fault MALFORMED = BodyFields.describe(
             "Send {\"url\": \"https://…\"}. The optional fields are type, device, geofence and bbox.");
 
     private final Bus bus;
@@ -74,16 +73,11 @@ public final class WebhookRoutes {
 
     /** Unknown fields are refused: a misspelt filter would send out more than was meant. */
     private static JsonObject body(RoutingContext ctx) {
-        try {
-            if (Json.decodeValue(Objects.requireNonNullElse(ctx.body().asString(), "")) instanceof JsonObject json
-                    && json.fieldNames().stream()
-                            .allMatch(name -> name.equals("url") || FilterParser.NAMES.contains(name))) {
-                return json;
-            }
-        } catch (DecodeException e) {
-            throw MALFORMED.exception();
-        }
-        throw MALFORMED.exception();
+        List<String> fields =
+                Stream.concat(Stream.of("url"), FilterParser.NAMES.stream()).toList();
+        return BodyFields.readAsText(ctx, MALFORMED)
+                .allow(fields, _ -> MALFORMED)
+                .json();
     }
 
     private void test(RoutingContext ctx) {
@@ -102,11 +96,8 @@ public final class WebhookRoutes {
     }
 
     private static WebhookId id(RoutingContext ctx) {
-        try {
-            return new WebhookId(Caller.of(ctx).owner(), UUID.fromString(Params.path(ctx, "id")));
-        } catch (IllegalArgumentException e) {
-            throw Params.malformed("id", "must be a webhook ID from GET /api/webhooks.");
-        }
+        UUID id = Params.readId(ctx, () -> Params.malformed("id", "must be a webhook ID from GET /api/webhooks."));
+        return new WebhookId(Caller.of(ctx).owner(), id);
     }
 
     private static JsonObject json(WebhookStatus status) {

@@ -1,28 +1,25 @@
 package datapunk.lake.web.geofence;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the family map, and lets an account opt in and out. */
 public final class FamilyRoutes {
     private static final int BODY_LIMIT = 4096;
-    private static final Fault MALFORMED = Fault.user(
-            "body-malformed",
-            "Send {\"sharing\": true} or {\"sharing\": false}. The optional field device is a device ID.");
+    private static final String USAGE =
+            "Send {\"sharing\": true} or {\"sharing\": false}. The optional field device is a device ID.";
 
     private final Bus bus;
 
@@ -46,17 +43,11 @@ public final class FamilyRoutes {
 
     /** Unknown fields are refused: a misspelt device would share another one's position. */
     private static FamilyApi.SetSharing parse(RoutingContext ctx) {
-        JsonObject json = JsonBody.of(ctx);
-        if (Set.of("sharing", "device").containsAll(json.fieldNames())
-                && json.getValue("sharing") instanceof Boolean sharing) {
-            Optional<String> device = switch (json.getValue("device")) {
-                case null -> Optional.empty();
-                case String id when id.matches("[a-z0-9-]{1,100}") -> Optional.of(id);
-                default -> throw MALFORMED.exception();
-            };
-            return new FamilyApi.SetSharing(Caller.of(ctx).owner(), sharing, device);
-        }
-        throw MALFORMED.exception();
+        var body = BodyFields.read(ctx).explain(USAGE).allow("sharing", "device");
+        return new FamilyApi.SetSharing(
+                Caller.of(ctx).owner(),
+                body.require("sharing", Boolean.class),
+                body.find("device", String.class, id -> id.matches("[a-z0-9-]{1,100}")));
     }
 
     private static void send(RoutingContext ctx, Future<FamilyApi.Family> found) {

@@ -8,7 +8,8 @@ import datapunk.lake.bus.store.geofence.GeoJsonShapes;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.Geofence.Draft;
 import datapunk.lake.model.Shape;
-import datapunk.lake.web.api.Params;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.locationtech.jts.geom.Point;
 
@@ -71,12 +73,9 @@ record GeofenceRequest(List<Draft> drafts, boolean isCollection) {
     }
 
     private static Draft readFields(JsonObject json) {
-        json.fieldNames().stream()
-                .filter(name -> !FIELDS.contains(name))
-                .findAny()
-                .ifPresent(name -> {
-                    throw malformed("The field \"" + Params.brief(name) + "\" is unknown.");
-                });
+        Function<String, Fault> unknown = name -> malformed("The field \"" + Params.brief(name) + "\" is unknown.")
+                .fault();
+        new BodyFields(json).allow(FIELDS, unknown);
         OptionalDouble lon = readNumber(json, "lon");
         OptionalDouble lat = readNumber(json, "lat");
         if (lon.isPresent() != lat.isPresent()) {
@@ -151,25 +150,24 @@ record GeofenceRequest(List<Draft> drafts, boolean isCollection) {
     }
 
     private static Optional<String> readText(JsonObject json, String field) {
-        return switch (json.getValue(field)) {
-            case null -> Optional.empty();
-            case String text -> Optional.of(text);
-            default -> throw invalid("The field " + field + " must be a string.");
-        };
+        return find(json, field, String.class);
     }
 
     private static OptionalDouble readNumber(JsonObject json, String field) {
-        return switch (json.getValue(field)) {
-            case null -> OptionalDouble.empty();
-            case Number number -> OptionalDouble.of(number.doubleValue());
-            default -> throw invalid("The field " + field + " must be a number.");
-        };
+        return find(json, field, Number.class).stream()
+                .mapToDouble(Number::doubleValue)
+                .findAny();
+    }
+
+    private static <T> Optional<T> find(JsonObject json, String field, Class<T> type) {
+        return new BodyFields(json)
+                .explain((_, expected) ->
+                        Fault.user(Geofence.INVALID, "The field " + field + " must be " + expected + "."))
+                .find(field, type);
     }
 
     private static FaultException malformed(String cause) {
-        return Fault.user(
-                        "body-malformed",
-                        cause + " Send GeoJSON, or a name with lon, lat and radius, a place or a geometry.")
-                .exception();
+        return BodyFields.malformed(
+                cause + " Send GeoJSON, or a name with lon, lat and radius, a place or a geometry.");
     }
 }

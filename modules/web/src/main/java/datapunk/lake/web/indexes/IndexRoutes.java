@@ -1,9 +1,9 @@
 package datapunk.lake.web.indexes;
 
+import static datapunk.lake.web.request.BodyFields.malformed;
+
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Call;
-import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.indexes.IndexJob;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.bus.indexes.IndexesApi;
@@ -11,17 +11,18 @@ import datapunk.lake.bus.indexes.IndexesApi.JobId;
 import datapunk.lake.bus.indexes.IndexesApi.StartJob;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** {@code /api/indexes}, for the owner of the lake only. */
@@ -46,41 +47,38 @@ public final class IndexRoutes {
 
     private static void start(RoutingContext ctx, Bus bus) {
         Responses.reply(
-                ctx, bus.ask(IndexesApi.START, request(JsonBody.of(ctx))).map(job -> {
-                    ctx.response().setStatusCode(202).putHeader(HttpHeaders.LOCATION, JOBS + "/" + job.id());
-                    return RecordJson.write(job);
-                }));
+                ctx,
+                bus.ask(IndexesApi.START, request(BodyFields.read(ctx).refuseNull()))
+                        .map(job -> {
+                            ctx.response().setStatusCode(202).putHeader(HttpHeaders.LOCATION, JOBS + "/" + job.id());
+                            return RecordJson.write(job);
+                        }));
     }
 
     private static void job(RoutingContext ctx, Bus bus, Call<JobId, IndexJob> call) {
         Responses.reply(ctx, bus.ask(call, new JobId(Params.path(ctx, "id"))).map(RecordJson::write));
     }
 
-    private static StartJob request(JsonObject body) {
-        for (String field : body.fieldNames()) {
-            if (!FIELDS.contains(field)) {
-                throw malformed("Unknown field \"" + Params.brief(field) + "\". Use action, indexes or all.");
-            }
-        }
+    private static StartJob request(BodyFields body) {
+        body.allow(
+                FIELDS,
+                field -> BodyFields.describe(
+                        "Unknown field \"" + Params.brief(field) + "\". Use action, indexes or all."));
+        Object code = body.json().getValue("action");
         Action action = Stream.of(Action.values())
-                .filter(one -> RecordJson.toCode(one).equals(body.getValue("action")))
+                .filter(one -> RecordJson.toCode(one).equals(code))
                 .findFirst()
-                .orElseThrow(() -> malformed("Invalid action " + Params.brief(Json.encode(body.getValue("action")))
+                .orElseThrow(() -> malformed("Invalid action " + Params.brief(Json.encode(code))
                         + ". Use check, advise, rebuild, add or drop."));
-        if (!(body.getValue("indexes", new JsonArray()) instanceof JsonArray names)
-                || !names.stream().allMatch(String.class::isInstance)) {
-            throw malformed("The field indexes must be a list of index names.");
-        }
-        if (!(body.getValue("all", false) instanceof Boolean all) || (all && action != Action.REBUILD)) {
-            throw malformed("The field all must be true or false, and applies only to a rebuild.");
-        }
+        Predicate<JsonArray> hasNames = list -> list.stream().allMatch(String.class::isInstance);
+        JsonArray names = body.find("indexes", JsonArray.class, "a list of index names", hasNames)
+                .orElseGet(JsonArray::new);
+        boolean all = body.explain("The field all must be true or false, and applies only to a rebuild.")
+                .find("all", Boolean.class, flag -> !flag || action == Action.REBUILD)
+                .orElse(false);
         if (action == Action.REBUILD && all != names.isEmpty()) {
             throw malformed("Either name the indexes to rebuild, or set all to true.");
         }
         return new StartJob(action, names.stream().map(String::valueOf).toList());
-    }
-
-    private static FaultException malformed(String message) {
-        return Fault.user("body-malformed", message).exception();
     }
 }

@@ -6,7 +6,7 @@ import static datapunk.lake.web.mail.MailRoutes.send;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.mail.ChatApi;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.web.api.Params;
+import datapunk.lake.web.request.Params;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.LocalDate;

@@ -1,12 +1,12 @@
 package datapunk.lake.web.media;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -34,12 +34,10 @@ public record ImmichRoutes(Bus bus, Owner owner) {
     }
 
     private void connect(RoutingContext ctx) {
-        JsonObject body = JsonBody.of(ctx);
-        if (!(body.getValue("url") instanceof String url && body.getValue("apiKey") instanceof String key)) {
-            throw Fault.user("body-malformed", "The body needs the texts url and apiKey.")
-                    .exception();
-        }
-        sendStatus(ctx, bus.ask(ImmichApi.CONNECT, new ImmichApi.Connect(owner, url, key)));
+        var body = BodyFields.read(ctx).explain("The body needs the texts url and apiKey.");
+        var request =
+                new ImmichApi.Connect(owner, body.require("url", String.class), body.require("apiKey", String.class));
+        sendStatus(ctx, bus.ask(ImmichApi.CONNECT, request));
     }
 
     private static boolean flag(RoutingContext ctx, String name) {

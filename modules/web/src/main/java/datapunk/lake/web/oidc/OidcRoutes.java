@@ -18,8 +18,10 @@ import datapunk.lake.web.auth.BrowserName;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.Token;
-import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.problem.Problem;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
@@ -142,7 +144,7 @@ public final class OidcRoutes {
     }
 
     private Future<Identity> identify(RoutingContext ctx, Flow flow) {
-        JsonObject body = JsonBody.of(ctx);
+        BodyFields body = BodyFields.read(ctx);
         String state = requireField(body, "state", "(?s).+", "the state that the provider has returned");
         String code = requireField(body, "code", "[ -~]+", "the code that the provider has returned");
         return flow.hasState(state)
@@ -155,18 +157,11 @@ public final class OidcRoutes {
     }
 
     private void unlink(RoutingContext ctx) {
-        bus.ask(IdentityApi.UNLINK, new IdentityApi.Unlink(sessionOf(ctx), readId(ctx)))
+        UUID id = Params.readId(ctx, IdentityApi.NOT_FOUND::exception);
+        bus.ask(IdentityApi.UNLINK, new IdentityApi.Unlink(sessionOf(ctx), id))
                 .onSuccess(unlinked -> recordChange(ctx, AuditAction.IDENTITY_UNLINKED, unlinked))
                 .compose(_ -> ctx.response().setStatusCode(204).end())
                 .onFailure(ctx::fail);
-    }
-
-    private static UUID readId(RoutingContext ctx) {
-        try {
-            return UUID.fromString(ctx.pathParam("id"));
-        } catch (IllegalArgumentException e) {
-            throw IdentityApi.NOT_FOUND.exception();
-        }
     }
 
     private Provider requireProvider() {
@@ -184,7 +179,7 @@ public final class OidcRoutes {
     }
 
     private static String readSecret(RoutingContext ctx) {
-        return requireField(JsonBody.of(ctx), "secret", "[\\w-]{43,128}", "43 to 128 random base64url characters");
+        return requireField(BodyFields.read(ctx), "secret", "[\\w-]{43,128}", "43 to 128 random base64url characters");
     }
 
     /** An earlier handler has refused foreign origins. The header is also right behind a proxy that ends TLS. */
@@ -193,12 +188,9 @@ public final class OidcRoutes {
                 .orElseGet(() -> Client.of(ctx).origin());
     }
 
-    private static String requireField(JsonObject body, String name, String pattern, String meaning) {
-        if (body.getValue(name) instanceof String value && value.matches(pattern)) {
-            return value;
-        }
-        throw Fault.user("body-malformed", "The field \"" + name + "\" must contain " + meaning + ".")
-                .exception();
+    private static String requireField(BodyFields body, String name, String pattern, String meaning) {
+        return body.explain("The field \"" + name + "\" must contain " + meaning + ".")
+                .require(name, String.class, value -> value.matches(pattern));
     }
 
     private static SessionOf sessionOf(RoutingContext ctx) {

@@ -12,6 +12,7 @@ import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.OpenAccess;
 import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -52,22 +53,22 @@ public final class PasswordRoutes {
     }
 
     private void set(RoutingContext ctx) {
-        var body = new PasswordBody(ctx, "password", CURRENT);
-        String password = body.require("password");
+        var body = PasswordBody.read(ctx, "password", CURRENT);
+        String password = body.require("password", String.class);
         PasswordRules.require(password, Caller.of(ctx).account().name());
         change(ctx, body, () -> hasher.hashNew(Caller.of(ctx).owner(), password).map(Optional::of));
     }
 
     private void remove(RoutingContext ctx) {
-        change(ctx, new PasswordBody(ctx, CURRENT), () -> Future.succeededFuture(Optional.empty()));
+        change(ctx, PasswordBody.read(ctx, CURRENT), () -> Future.succeededFuture(Optional.empty()));
     }
 
-    private void change(RoutingContext ctx, PasswordBody body, Supplier<Future<Optional<String>>> newHash) {
+    private void change(RoutingContext ctx, BodyFields body, Supplier<Future<Optional<String>>> newHash) {
         if (access.isOpen()) {
             throw OPEN.exception();
         }
         Caller caller = Caller.of(ctx);
-        Future<Boolean> confirmed = body.find(CURRENT)
+        Future<Boolean> confirmed = body.find(CURRENT, String.class)
                 .map(current -> hasher.attempt(
                                 Client.of(ctx).address(),
                                 caller.account().name(),
@@ -75,7 +76,7 @@ public final class PasswordRoutes {
                                 right -> right ? Outcome.RIGHT : Outcome.WRONG)
                         .onSuccess(right -> recordIfWrong(ctx, right)))
                 .orElseGet(() -> read(caller, "").map(Status::confirmed));
-        Fault refusal = body.find(CURRENT).isPresent() ? WRONG : UNCONFIRMED;
+        Fault refusal = body.find(CURRENT, String.class).isPresent() ? WRONG : UNCONFIRMED;
         Responses.reply(
                 ctx,
                 confirmed

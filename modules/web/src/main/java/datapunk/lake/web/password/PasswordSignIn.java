@@ -71,9 +71,9 @@ public final class PasswordSignIn {
     }
 
     private void signIn(RoutingContext ctx) {
-        var body = new PasswordBody(ctx, "name", "password");
-        String name = body.require("name");
-        String password = body.require("password");
+        var body = PasswordBody.read(ctx, "name", "password");
+        String name = body.require("name", String.class);
+        String password = body.require("password", String.class);
         hasher.attempt(Client.of(ctx).address(), name, () -> check(ctx, name, password), Checked::outcome)
                 .onComplete(checked -> respond(ctx, checked), ctx::fail);
     }

@@ -10,14 +10,12 @@ import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Span;
-import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -33,40 +31,28 @@ public final class MappingRoute {
     public static void add(Router router, Bus bus) {
         router.post("/api/live/mappings/preview")
                 .handler(JsonBody.receiver(BODY_LIMIT))
-                .handler(ctx -> bus.ask(
-                                LiveApi.PREVIEW,
-                                question(Objects.toString(ctx.body().asString(), "")))
+                .handler(ctx -> bus.ask(LiveApi.PREVIEW, question(ctx))
                         .map(MappingRoute::json)
                         .onComplete(ctx::json, ctx::fail));
     }
 
-    private static PreviewMapping question(String body) {
-        try {
-            if (Json.decodeValue(body) instanceof JsonObject json
-                    && json.getValue("example") instanceof String example
-                    && example.length() <= LONGEST_EXAMPLE) {
-                if (json.getValue("mapping") == null) {
-                    return new PreviewMapping(example, Optional.empty());
-                }
-                if (json.getValue("mapping") instanceof JsonObject mapping
-                        && mapping.size() <= MOST_MAPPED
-                        && mapping.stream()
-                                .allMatch(field -> field.getValue() instanceof String pointer
-                                        && pointer.matches("(/.{0,200})?"))) {
-                    return new PreviewMapping(
-                            example,
-                            Optional.of(mapping.fieldNames().stream()
-                                    .collect(Collectors.toUnmodifiableMap(field -> field, mapping::getString))));
-                }
-            }
-        } catch (DecodeException e) {
-            // Answered below.
-        }
-        throw Fault.user(
-                        "request-malformed",
-                        "Send {\"example\": TEXT} with at most 100,000 characters, and optionally a mapping such as"
-                                + " {\"lat\": \"/gps/0\"}.")
-                .exception();
+    private static PreviewMapping question(RoutingContext ctx) {
+        Fault usage = Fault.user(
+                "request-malformed",
+                "Send {\"example\": TEXT} with at most 100,000 characters, and optionally a mapping such as"
+                        + " {\"lat\": \"/gps/0\"}.");
+        var body = BodyFields.readAsText(ctx, usage);
+        return new PreviewMapping(
+                body.require("example", String.class, text -> text.length() <= LONGEST_EXAMPLE),
+                body.find("mapping", JsonObject.class, MappingRoute::isMapping)
+                        .map(mapping -> mapping.fieldNames().stream()
+                                .collect(Collectors.toUnmodifiableMap(field -> field, mapping::getString))));
+    }
+
+    private static boolean isMapping(JsonObject mapping) {
+        return mapping.size() <= MOST_MAPPED
+                && mapping.stream()
+                        .allMatch(field -> field.getValue() instanceof String text && text.matches("(/.{0,200})?"));
     }
 
     private static JsonObject json(MappingPreview preview) {

@@ -5,7 +5,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;

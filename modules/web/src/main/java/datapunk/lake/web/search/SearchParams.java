@@ -1,7 +1,7 @@
 package datapunk.lake.web.search;
 
-import datapunk.lake.web.api.Params;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.Params;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;
@@ -30,7 +30,7 @@ final class SearchParams {
         var params = new SearchParams(names);
         params.addUrl(ctx.request().uri());
         if (ctx.body().available()) {
-            JsonBody.of(ctx).forEach(field -> params.addField(field.getKey(), field.getValue()));
+            BodyFields.read(ctx).json().forEach(field -> params.addField(field.getKey(), field.getValue()));
         }
         return params.values;
     }

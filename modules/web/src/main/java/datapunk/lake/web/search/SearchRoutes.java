@@ -1,12 +1,12 @@
 package datapunk.lake.web.search;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.SearchApi;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -60,11 +60,8 @@ public final class SearchRoutes {
     }
 
     private void configure(RoutingContext ctx) {
-        JsonObject body = JsonBody.of(ctx);
-        if (body.size() != 1 || !(body.getValue("meaning") instanceof Boolean enabled)) {
-            throw Fault.user("body-malformed", "Send {\"meaning\": true} or {\"meaning\": false}.")
-                    .exception();
-        }
+        var body = BodyFields.read(ctx).explain("Send {\"meaning\": true} or {\"meaning\": false}.");
+        boolean enabled = body.allow("meaning").require("meaning", Boolean.class);
         var request = new SearchApi.SetMeaning(Caller.of(ctx).owner(), enabled);
         send(ctx, bus.ask(SearchApi.SET_MEANING, request).map(RecordJson::write));
     }

@@ -2,20 +2,19 @@ package datapunk.lake.web.shards;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.MoveRequest;
 import datapunk.lake.bus.store.shard.MoveStoreApi.AbortMoves;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
-import java.util.Set;
 
 /** Lets the coordinator's administrator plan, queue, list and abort moves. They must precede {@link ShardRoutes}. */
 public final class MoveRoutes {
@@ -46,7 +45,9 @@ public final class MoveRoutes {
                 .handler(ownerOnly)
                 .handler(ctx -> ShardRoutes.send(
                         ctx,
-                        bus.ask(ShardsApi.QUEUE_MOVES, parse(JsonBody.of(ctx)))
+                        bus.ask(
+                                        ShardsApi.QUEUE_MOVES,
+                                        parse(BodyFields.read(ctx).json()))
                                 .onSuccess(_ -> ctx.response().setStatusCode(ACCEPTED))));
         router.delete(PATH).handler(ownerOnly).handler(ctx -> abort(ctx, Optional.empty()));
         router.delete(PATH + "/:id").handler(ownerOnly).handler(ctx -> {
@@ -82,17 +83,15 @@ public final class MoveRoutes {
         if (fields.size() == 1 && fields.getValue(DRAIN) instanceof String shard) {
             return new MoveRequest(Optional.empty(), Optional.of(shard), false);
         }
-        if (Set.of(ACCOUNT, SHARD, LEAVE_FILES).containsAll(fields.fieldNames())
-                && fields.getValue(ACCOUNT) instanceof Integer account
-                && account > 0
-                && fields.getValue(SHARD) instanceof String shard
-                && fields.getValue(LEAVE_FILES, false) instanceof Boolean leaveFiles) {
-            return new MoveRequest(Optional.of(new Owner(account)), Optional.of(shard), leaveFiles);
-        }
-        throw Fault.user(
-                        "body-malformed",
+        var body = new BodyFields(fields)
+                .refuseNull()
+                .explain(
                         "Give an account's ID in \"account\" with a \"shard\" and optionally \"leaveServerFiles\", or a"
                                 + " shard in \"drain\", or \"rebalance\": true.")
-                .exception();
+                .allow(ACCOUNT, SHARD, LEAVE_FILES);
+        return new MoveRequest(
+                Optional.of(new Owner(body.require(ACCOUNT, Integer.class, id -> id > 0))),
+                Optional.of(body.require(SHARD, String.class)),
+                body.find(LEAVE_FILES, Boolean.class).orElse(false));
     }
 }

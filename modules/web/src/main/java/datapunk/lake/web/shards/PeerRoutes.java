@@ -2,15 +2,15 @@ package datapunk.lake.web.shards;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Document;
 import datapunk.lake.bus.store.account.PasswordApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.shards.ShardGate.Sender;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -43,7 +43,8 @@ public final class PeerRoutes {
         serve(
                 router.post(Peers.PATH + "/residences").handler(JsonBody.receiver()),
                 ctx -> bus.ask(
-                        ShardsApi.LIST_RESIDENCES, new Document(JsonBody.of(ctx).encode())));
+                        ShardsApi.LIST_RESIDENCES,
+                        new Document(BodyFields.read(ctx).json().encode())));
         serve(router.get(Peers.PATH + "/status"), _ -> bus.ask(ShardsApi.DESCRIBE, Done.DONE));
         serve(router.post(Peers.PATH + "/lookup").handler(JsonBody.receiver()), this::lookUp);
         serve(router.post(Peers.PATH + "/password").handler(JsonBody.receiver()), this::findPassword);
@@ -51,7 +52,7 @@ public final class PeerRoutes {
                 router.put(Peers.PATH + "/list").handler(JsonBody.receiver()),
                 ctx -> bus.ask(
                                 ShardsApi.ACCEPT_LIST,
-                                new Document(JsonBody.of(ctx).encode()))
+                                new Document(BodyFields.read(ctx).json().encode()))
                         .map(EMPTY));
         serve(
                 router.delete(Peers.PATH + "/list"),
@@ -64,7 +65,7 @@ public final class PeerRoutes {
 
     private void runStep(RoutingContext ctx) {
         Owner account = member(ctx);
-        String body = JsonBody.of(ctx).encode();
+        String body = BodyFields.read(ctx).json().encode();
         PeerStreams.respond(
                 ctx,
                 "application/x-ndjson",
@@ -94,10 +95,8 @@ public final class PeerRoutes {
 
     /** Every shard has an administrator with the same name, so only members are found. The digest stays here. */
     private Future<Document> findPassword(RoutingContext ctx) {
-        if (!(JsonBody.of(ctx).getValue("name") instanceof String name)) {
-            throw Fault.user("body-malformed", "Send name, the name of a member.")
-                    .exception();
-        }
+        String name =
+                BodyFields.read(ctx).explain("Send name, the name of a member.").require("name", String.class);
         return bus.ask(PasswordApi.FIND, new PasswordApi.FindPassword(name))
                 .map(found -> found.password()
                         .filter(stored -> !stored.owner().equals(Owner.ADMINISTRATOR))
@@ -107,13 +106,9 @@ public final class PeerRoutes {
     }
 
     private Future<Document> lookUp(RoutingContext ctx) {
-        JsonObject body = JsonBody.of(ctx);
-        if (body.getValue("hash") instanceof String hash
-                && hash.matches("([0-9a-f]{64})?")
-                && body.getValue("member") instanceof Integer member) {
-            return bus.ask(ShardsApi.ANSWER_LOOKUP, new ShardStoreApi.Lookup(hash, member));
-        }
-        throw Fault.user("body-malformed", "Send hash, a SHA-256 in hex or an empty string, and member, a number.")
-                .exception();
+        var body =
+                BodyFields.read(ctx).explain("Send hash, a SHA-256 in hex or an empty string, and member, a number.");
+        String hash = body.require("hash", String.class, text -> text.matches("([0-9a-f]{64})?"));
+        return bus.ask(ShardsApi.ANSWER_LOOKUP, new ShardStoreApi.Lookup(hash, body.require("member", Integer.class)));
     }
 }

@@ -7,23 +7,20 @@ import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Document;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Lets the administrator list, add and remove shards, and set the strategy. */
 public final class ShardRoutes {
     private static final String PATH = "/api/shards";
-    private static final List<String> FIELDS = List.of("name", "url", "key", "coordinatorName", "coordinatorUrl");
     private static final int CREATED = 201;
 
     private final Bus bus;
@@ -60,7 +57,7 @@ public final class ShardRoutes {
                         ctx,
                         bus.ask(
                                 ShardsApi.SET_STRATEGY,
-                                new Document(JsonBody.of(ctx).encode()))));
+                                new Document(BodyFields.read(ctx).json().encode()))));
         router.delete(PATH + "/:name")
                 .handler(ownerOnly)
                 .handler(ctx -> sendStatus(
@@ -81,21 +78,16 @@ public final class ShardRoutes {
 
     private Future<?> addShard(RoutingContext ctx) {
         requireSignIn();
-        JsonObject body = JsonBody.of(ctx);
-        if (!FIELDS.containsAll(body.fieldNames())
-                || !body.stream().allMatch(field -> field.getValue() instanceof String)
-                || !body.fieldNames().containsAll(FIELDS.subList(0, 3))) {
-            throw Fault.user(
-                            "body-malformed",
-                            "Send name, url and key, and optionally coordinatorName and coordinatorUrl, all as strings.")
-                    .exception();
-        }
+        var body = BodyFields.read(ctx)
+                .refuseNull()
+                .explain("Send name, url and key, and optionally coordinatorName and coordinatorUrl, all as strings.")
+                .allow("name", "url", "key", "coordinatorName", "coordinatorUrl");
         var request = new ShardsApi.AddShard(
-                body.getString("name"),
-                body.getString("url"),
-                body.getString("key"),
-                Optional.ofNullable(body.getString("coordinatorName")),
-                Optional.ofNullable(body.getString("coordinatorUrl")),
+                body.require("name", String.class),
+                body.require("url", String.class),
+                body.require("key", String.class),
+                body.find("coordinatorName", String.class),
+                body.find("coordinatorUrl", String.class),
                 address.get());
         return bus.ask(ShardsApi.ADD, request).onSuccess(_ -> ctx.response().setStatusCode(CREATED));
     }

@@ -3,7 +3,7 @@ package datapunk.lake.web.share;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -28,11 +28,12 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
     private static final String PHOTO_IDS = "true, false or a list of IDs from GET /api/photos";
 
     static ShareRequest parse(RoutingContext ctx, Instant now) {
-        boolean isLive = Boolean.TRUE.equals(JsonBody.of(ctx).getValue("live"));
+        boolean isLive = Boolean.TRUE.equals(BodyFields.read(ctx).json().getValue("live"));
         BodyFields body = isLive
-                ? new BodyFields(ctx, "live", "device", "title", "expires", "password")
-                : new BodyFields(ctx, "from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
-        body.findFlag("live");
+                ? BodyFields.read(ctx).allow("live", "device", "title", "expires", "password")
+                : BodyFields.read(ctx)
+                        .allow("from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
+        body.find("live", Boolean.class);
         ShareContent content = isLive
                 ? new ShareContent.Live(
                         body.find("device", String.class, "a device ID", id -> id.matches("[a-z0-9-]{1,100}")), now)

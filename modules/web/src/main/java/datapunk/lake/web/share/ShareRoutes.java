@@ -12,7 +12,8 @@ import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.devices.QrCodes;
 import datapunk.lake.web.password.PasswordHasher;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -97,7 +98,7 @@ public final class ShareRoutes {
     }
 
     private void preview(RoutingContext ctx) {
-        UUID id = BodyFields.readId(ctx, ShareApi.UNKNOWN);
+        UUID id = Params.readId(ctx, ShareApi.UNKNOWN::exception);
         readAll(ctx)
                 .map(all -> all.shares().stream()
                         .filter(share -> share.id().equals(id))
@@ -113,7 +114,7 @@ public final class ShareRoutes {
     }
 
     private void revoke(RoutingContext ctx) {
-        UUID id = BodyFields.readId(ctx, ShareApi.UNKNOWN);
+        UUID id = Params.readId(ctx, ShareApi.UNKNOWN::exception);
         bus.ask(ShareApi.REVOKE, new ShareApi.ShareId(Caller.of(ctx).owner(), id))
                 .onSuccess(share -> record(ctx, AuditAction.SHARE_REVOKED, share))
                 .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);

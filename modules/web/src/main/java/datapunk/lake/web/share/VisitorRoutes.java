@@ -10,11 +10,12 @@ import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
 import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.password.PasswordHasher;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -88,7 +89,8 @@ public final class VisitorRoutes {
 
     private void unlock(RoutingContext ctx) {
         Visit visit = Visit.of(ctx);
-        String password = new BodyFields(ctx, "password")
+        String password = BodyFields.read(ctx)
+                .allow("password")
                 .find("password", String.class, "text", _ -> true)
                 .orElseThrow(() -> BodyFields.invalid("password", "text"));
         visit.share()

@@ -5,7 +5,9 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -48,19 +50,19 @@ public final class ZoneRoutes {
     }
 
     private void update(RoutingContext ctx) {
-        UUID id = BodyFields.readId(ctx, ZoneApi.UNKNOWN);
+        UUID id = Params.readId(ctx, ZoneApi.UNKNOWN::exception);
         var request = new ZoneApi.UpdateZone(Caller.of(ctx).owner(), id, parse(ctx));
         Responses.reply(ctx, bus.ask(ZoneApi.UPDATE, request).map(RecordJson::write));
     }
 
     private void delete(RoutingContext ctx) {
-        UUID id = BodyFields.readId(ctx, ZoneApi.UNKNOWN);
+        UUID id = Params.readId(ctx, ZoneApi.UNKNOWN::exception);
         bus.ask(ZoneApi.DELETE, new ZoneApi.DeleteZone(Caller.of(ctx).owner(), id))
                 .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);
     }
 
     private static ZoneApi.ZoneFields parse(RoutingContext ctx) {
-        var body = new BodyFields(ctx, "name", "lon", "lat", "radius", "enabled");
+        var body = BodyFields.read(ctx).allow("name", "lon", "lat", "radius", "enabled");
         Optional<Double> lon = findDegrees(body, "lon", 180);
         Optional<Double> lat = findDegrees(body, "lat", 90);
         if (lon.isPresent() != lat.isPresent()) {
@@ -76,7 +78,7 @@ public final class ZoneRoutes {
                 body.findLine("name"),
                 lon.map(east -> new ZoneApi.Centre(east, lat.orElseThrow())),
                 radius.map(Number::intValue),
-                body.findFlag("enabled"));
+                body.find("enabled", Boolean.class));
     }
 
     private static Optional<Double> findDegrees(BodyFields body, String field, int limit) {

@@ -3,17 +3,17 @@ package datapunk.lake.web.streets;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
+import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Lists, sends, adds and deletes street maps. Everyone who is signed in sees them, only the owner changes them. */
 public final class StreetMapRoutes {
@@ -80,20 +79,8 @@ public final class StreetMapRoutes {
     }
 
     private static String uploadId(RoutingContext ctx) {
-        try {
-            @Nullable JsonObject body = ctx.body().asJsonObject();
-            if (body != null && body.getValue("upload") instanceof String id) {
-                return Uploads.key(id);
-            }
-        } catch (DecodeException | ClassCastException e) {
-            throw malformed();
-        }
-        throw malformed();
-    }
-
-    private static RuntimeException malformed() {
-        return Fault.user("body-malformed", "Send {\"upload\": \"…\"} with the ID from POST /api/uploads.")
-                .exception();
+        Fault usage = BodyFields.describe("Send {\"upload\": \"…\"} with the ID from POST /api/uploads.");
+        return Uploads.key(BodyFields.read(ctx.body().buffer(), usage).require("upload", String.class));
     }
 
     private void delete(RoutingContext ctx) {

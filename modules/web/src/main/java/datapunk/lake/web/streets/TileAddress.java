@@ -1,7 +1,7 @@
 package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.store.Area;
-import datapunk.lake.web.api.Params;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 

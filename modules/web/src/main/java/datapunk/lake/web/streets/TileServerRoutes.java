@@ -4,21 +4,19 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Sets a tile server and passes its tiles on. The lake asks it for nothing until the owner has set one. */
 public final class TileServerRoutes {
@@ -70,23 +68,12 @@ public final class TileServerRoutes {
     }
 
     private static TileServer server(RoutingContext ctx) {
-        try {
-            @Nullable JsonObject body = ctx.body().asJsonObject();
-            if (body != null && body.getValue("url") instanceof String url) {
-                return new TileServer(url.strip(), MapDescription.plain(body.getString("attribution", "")));
-            }
-        } catch (DecodeException | ClassCastException e) {
-            throw malformed();
-        }
-        throw malformed();
-    }
-
-    private static RuntimeException malformed() {
-        return Fault.user(
-                        "body-malformed",
-                        "Send {\"url\": \"https://…/{z}/{x}/{y}.mvt\", \"attribution\": \"…\"}. The attribution is"
-                                + " optional.")
-                .exception();
+        Fault usage = BodyFields.describe(
+                "Send {\"url\": \"https://…/{z}/{x}/{y}.mvt\", \"attribution\": \"…\"}. The attribution is"
+                        + " optional.");
+        var body = BodyFields.read(ctx.body().buffer(), usage);
+        String url = body.require("url", String.class).strip();
+        return new TileServer(url, MapDescription.plain(body.json().getString("attribution", "")));
     }
 
     private void remove(RoutingContext ctx) {

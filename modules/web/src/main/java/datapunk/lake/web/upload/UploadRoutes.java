@@ -3,12 +3,12 @@ package datapunk.lake.web.upload;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.request.BodyFields;
+import datapunk.lake.web.request.JsonBody;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -49,22 +49,11 @@ public final class UploadRoutes {
     }
 
     private static Announcement announcement(@Nullable Buffer body) {
-        try {
-            var json = new JsonObject(body == null ? Buffer.buffer() : body);
-            String name = json.getString("name");
-            Long bytes = json.getLong("size");
-            if (name != null && bytes != null && bytes >= 0) {
-                return new Announcement(UploadName.shown(name), bytes, Optional.empty());
-            }
-        } catch (DecodeException | ClassCastException e) {
-            throw malformed();
-        }
-        throw malformed();
-    }
-
-    private static RuntimeException malformed() {
-        return Fault.user("body-malformed", "Send {\"name\": \"…\", \"size\": 123} with the size in bytes.")
-                .exception();
+        Fault usage = BodyFields.describe("Send {\"name\": \"…\", \"size\": 123} with the size in bytes.");
+        var fields = BodyFields.read(body, usage);
+        String name = Optional.ofNullable(fields.json().getString("name")).orElseThrow(usage::exception);
+        Number size = fields.require("size", Number.class, bytes -> bytes.longValue() >= 0);
+        return new Announcement(UploadName.shown(name), size.longValue(), Optional.empty());
     }
 
     private void delete(RoutingContext ctx) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Area;
+import datapunk.lake.web.request.Params;
 import io.vertx.core.MultiMap;
 import java.util.Optional;
 import java.util.stream.Collectors;

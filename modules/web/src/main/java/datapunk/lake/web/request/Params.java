@@ -1,4 +1,4 @@
-package datapunk.lake.web.api;
+package datapunk.lake.web.request;
 
 import datapunk.lake.bus.Fault;
 import io.vertx.core.MultiMap;
@@ -7,6 +7,8 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Reads the parameters of an address; an invalid one is a fault that says what to send. */
 public final class Params {
@@ -19,7 +21,7 @@ public final class Params {
     }
 
     /** Those in the path, and those of the query with other names. */
-    Params(Map<String, String> path, MultiMap query) {
+    public Params(Map<String, String> path, MultiMap query) {
         this.path = path;
         this.query = query;
     }
@@ -27,6 +29,15 @@ public final class Params {
     /** A parameter of the path. */
     public static String path(RoutingContext ctx, String name) {
         return Objects.requireNonNullElse(ctx.pathParam(name), "");
+    }
+
+    /** Reads the UUID in the path parameter {@code id}. */
+    public static UUID readId(RoutingContext ctx, Supplier<RuntimeException> invalid) {
+        try {
+            return UUID.fromString(path(ctx, "id"));
+        } catch (IllegalArgumentException _) {
+            throw invalid.get();
+        }
     }
 
     /** A parameter as text, unless it is absent or empty. */
@@ -93,7 +104,8 @@ public final class Params {
         return zone;
     }
 
-    static double number(String name, String text) {
+    /** Parses a finite decimal number from a parameter. */
+    public static double number(String name, String text) {
         try {
             double value = Double.parseDouble(text.strip());
             if (Double.isFinite(value)) {

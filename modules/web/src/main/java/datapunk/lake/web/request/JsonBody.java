@@ -1,18 +1,13 @@
-package datapunk.lake.web.problem;
+package datapunk.lake.web.request;
 
 import datapunk.lake.bus.Fault;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 
-/** Reads a request body that must be a JSON object. */
+/** Receives a request body, which {@link BodyFields} then reads. */
 public final class JsonBody {
-    private static final Fault MALFORMED =
-            Fault.user("body-malformed", "The body must be a JSON object. See /api/openapi.yaml for its fields.");
 
     private static final int LIMIT = 1 << 20;
     private static final String LIMIT_KEY = "bodyLimit";
@@ -35,23 +30,11 @@ public final class JsonBody {
     }
 
     /** The fault of a body that exceeds the limit of its route. */
-    static Fault describeTooLarge(RoutingContext ctx) {
+    public static Fault describeTooLarge(RoutingContext ctx) {
         int limit = ctx.get(LIMIT_KEY) instanceof Integer bytes ? bytes : LIMIT;
         String size = limit >= 1 << 20 ? (limit >> 20) + " MB" : (limit >> 10) + " KB";
         return Fault.user(
                 "body-too-large",
                 "The request body is larger than " + size + ". To import a file, send it to /api/uploads.");
-    }
-
-    /** The object; fault {@code body-malformed}. */
-    public static JsonObject of(RoutingContext ctx) {
-        try {
-            if (!ctx.body().isEmpty() && Json.decodeValue(ctx.body().buffer()) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (DecodeException e) {
-            throw MALFORMED.exception();
-        }
-        throw MALFORMED.exception();
     }
 }
