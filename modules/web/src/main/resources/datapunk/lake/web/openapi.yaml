@@ -963,7 +963,7 @@ paths:
           description: The key. Only this response contains `key`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/ApiKey'}
+              schema: {$ref: '#/components/schemas/NewApiKey'}
         default: {$ref: '#/components/responses/Problem'}
   /api/keys/{id}:
     delete:
@@ -1278,7 +1278,7 @@ paths:
             Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Entry'}
+              schema: {allOf: [{$ref: '#/components/schemas/Entry'}], required: [statements]}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /api/search:
@@ -2538,7 +2538,7 @@ paths:
                       required: [count, bbox, photo]
                       properties:
                         count: {type: integer}
-                        bbox: {type: array, items: {type: number}, description: 'West, south, east and north.'}
+                        bbox: {type: array, items: {type: number}, minItems: 4, maxItems: 4, description: 'West, south, east and north.'}
                         photo: {$ref: '#/components/schemas/Photo'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3123,7 +3123,7 @@ paths:
                 type: object
                 required: [workouts]
                 properties:
-                  workouts: {type: array, items: {$ref: '#/components/schemas/Entry'}}
+                  workouts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Entry'}], required: [sport]}}
                   next: {type: string}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3160,7 +3160,7 @@ paths:
                   title: {type: string}
                   text: {type: string}
                   person: {type: string}
-                  at: {type: array, items: {type: number}}
+                  at: {type: array, items: {type: number}, minItems: 2, maxItems: 2}
                   distanceMeters: {type: number}
                   movingSeconds: {type: number}
                   energyKcal: {type: number}
@@ -3169,10 +3169,10 @@ paths:
                   ascentMeters: {type: number}
                   sport: {type: string, enum: [run, ride, walk, swim, ski, row, other]}
                   sources: {type: array, items: {type: string}}
-                  route: {type: array, description: 'Up to about 2,000 rows of time, longitude and latitude.', items: {type: array, items: {type: number}}}
-                  speed: {type: array, description: Up to about 300 rows of time and metres per second., items: {type: array, items: {type: number}}}
-                  heartRate: {type: array, description: Rows of time and beats per minute., items: {type: array, items: {type: number}}}
-                  altitude: {type: array, description: Rows of time and metres., items: {type: array, items: {type: number}}}
+                  route: {type: array, description: 'Up to about 2,000 rows of time, longitude and latitude.', items: {type: array, items: {type: number}, minItems: 3, maxItems: 3}}
+                  speed: {type: array, description: Up to about 300 rows of time and metres per second., items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}}
+                  heartRate: {type: array, description: Rows of time and beats per minute., items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}}
+                  altitude: {type: array, description: Rows of time and metres., items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}}
                   splits:
                     type: array
                     description: Each kilometre or mile, and the rest. Empty if the distance was not recorded over time.
@@ -3692,13 +3692,14 @@ paths:
             application/json:
               schema:
                 type: object
+                required: [fields, mapping, records, rejects]
                 properties:
-                  fields: {type: array, items: {type: object, properties: {pointer: {type: string}, value: {type: string}}}}
+                  fields: {type: array, items: {type: object, required: [pointer, value], properties: {pointer: {type: string}, value: {type: string}}}}
                   mapping: {type: object, additionalProperties: {type: string}}
-                  records: {type: array, items: {$ref: '#/components/schemas/PushedRecord'}}
+                  records: {type: array, items: {allOf: [{$ref: '#/components/schemas/PushedRecord'}], required: [kind]}}
                   rejects:
                     type: array
-                    items: {type: object, properties: {index: {type: integer}, reason: {type: string}, field: {type: string}}}
+                    items: {type: object, required: [index, reason, field], properties: {index: {type: integer}, reason: {type: string}, field: {type: string}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/live/devices:
     get:
@@ -4121,7 +4122,7 @@ paths:
           description: The link. Only this response contains `url`, `token`, `reach` and `qr`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Share'}
+              schema: {$ref: '#/components/schemas/NewShare'}
         default: {$ref: '#/components/responses/Problem'}
   /api/shares/preview:
     post:
@@ -4139,7 +4140,7 @@ paths:
           description: The view, with `withheld`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/SharedView'}
+              schema: {$ref: '#/components/schemas/SharePreview'}
         default: {$ref: '#/components/responses/Problem'}
   /api/shares/{id}:
     delete:
@@ -4166,7 +4167,7 @@ paths:
           description: The view, with `withheld`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/SharedView'}
+              schema: {$ref: '#/components/schemas/SharePreview'}
         default: {$ref: '#/components/responses/Problem'}
   /api/shared:
     get:
@@ -4374,7 +4375,7 @@ paths:
           description: The webhook with its secret. The secret is only returned here.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Webhook'}
+              schema: {$ref: '#/components/schemas/NewWebhook'}
         default: {$ref: '#/components/responses/Problem'}
   /api/webhooks/{id}:
     delete:
@@ -4401,7 +4402,7 @@ paths:
           description: The webhook, with the result in `last`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Webhook'}
+              schema: {allOf: [{$ref: '#/components/schemas/Webhook'}], required: [last]}
         default: {$ref: '#/components/responses/Problem'}
   /api/kinds:
     get:
@@ -4512,62 +4513,9 @@ paths:
           content:
             application/json:
               schema:
-                type: object
-                required: [clustered]
-                properties:
-                  clustered: {type: boolean}
-                  name: {type: string}
-                  state: {type: string, enum: [healthy, degraded, read_only, unavailable]}
-                  paused: {type: boolean, description: Whether automatic failover is paused.}
-                  primary: {type: [string, 'null']}
-                  durability: {type: string, enum: [quorum, available, asynchronous]}
-                  quorum:
-                    type: object
-                    properties:
-                      required: {type: integer, description: The copies that a write needs.}
-                      copies: {type: integer, description: The primary and the standbys that receive its changes.}
-                  etcd:
-                    type: object
-                    properties:
-                      members: {type: integer}
-                      up: {type: integer}
-                  nodes:
-                    type: array
-                    items:
-                      type: object
-                      properties:
-                        name: {type: string}
-                        address: {type: string}
-                        role: {type: string, enum: [primary, sync_standby, standby, not_replicating, unreachable, none]}
-                        state: {type: string, description: 'What Patroni reports, such as running.'}
-                        timeline: {type: [integer, 'null']}
-                        lag_bytes: {type: [integer, 'null']}
-                        etcd: {type: string, enum: [up, no_majority, down, none]}
-                        redis: {type: string, enum: [primary, replica, down, none]}
-                  slots:
-                    type: array
-                    items:
-                      type: object
-                      properties:
-                        name: {type: string}
-                        active: {type: boolean}
-                        retained_bytes: {type: integer}
-                  archive:
-                    type: [object, 'null']
-                    description: Null if archiving is off or there is no primary.
-                    properties:
-                      age_seconds: {type: [integer, 'null']}
-                      waiting: {type: integer, description: Log segments that are not archived yet.}
-                      failing: {type: boolean}
-                  problems:
-                    type: array
-                    description: The most serious first.
-                    items:
-                      type: object
-                      properties:
-                        code: {type: string}
-                        subject: {type: string, description: 'The host, slot or parameter, or empty.'}
-                        message: {type: string}
+                oneOf:
+                  - {$ref: '#/components/schemas/Cluster'}
+                  - {type: object, required: [clustered], properties: {clustered: {type: boolean, const: false}}}
               example: {"clustered": false}
         default: {$ref: '#/components/responses/Problem'}
   /api/pipeline:
@@ -4772,7 +4720,7 @@ paths:
           description: The receiver, with the result in `last`.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/AlertReceiver'}
+              schema: {allOf: [{$ref: '#/components/schemas/AlertReceiver'}], required: [last]}
         default: {$ref: '#/components/responses/Problem'}
   /api/traces:
     get:
@@ -4808,7 +4756,7 @@ paths:
           description: The trace.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Trace'}
+              schema: {allOf: [{$ref: '#/components/schemas/Trace'}], required: [spans, omitted_spans]}
         default: {$ref: '#/components/responses/Problem'}
   /api/log-level:
     get:
@@ -5380,7 +5328,7 @@ components:
         password: {type: string, minLength: 8, maxLength: 200}
     Share:
       type: object
-      required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used]
+      required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used, hidden_places]
       properties:
         id: {type: string, format: uuid}
         kind: {type: string, enum: [day, trip, live]}
@@ -5400,6 +5348,9 @@ components:
         token: {type: string}
         reach: {type: string, enum: [configured, network, machine], description: From where the URL works.}
         qr: {type: array, items: {type: string}, description: The rows of a QR code of the URL.}
+    NewShare:
+      allOf: [{$ref: '#/components/schemas/Share'}]
+      required: [url, token, reach]
     Shares:
       type: object
       required: [shares]
@@ -5428,11 +5379,14 @@ components:
         bounds:
           type: [array, 'null']
           items: {type: number}
+          minItems: 4
+          maxItems: 4
           description: West, south, east and north. Across the antimeridian, west is the greater.
         distance_m: {type: integer, description: Of the visible routes.}
         position:
           type: [object, 'null']
           description: Of a live link. Null while it is unknown or in a privacy zone.
+          required: [lon, lat, time, accuracy]
           properties:
             lon: {type: number}
             lat: {type: number}
@@ -5442,6 +5396,7 @@ components:
         withheld:
           type: object
           description: Only in a preview. How many were left out or shortened.
+          required: [stays, routes, photos]
           properties:
             stays: {type: integer}
             routes: {type: integer}
@@ -5449,12 +5404,14 @@ components:
         choices:
           type: object
           description: Only in a preview. What the owner decides one by one.
+          required: [places, chat_photos]
           properties:
             places:
               type: array
               description: The places of these days outside the privacy zones.
               items:
                 type: object
+                required: [id, name, town, often_slept_at, hidden]
                 properties:
                   id: {type: string}
                   name: {type: string}
@@ -5464,16 +5421,10 @@ components:
             chat_photos:
               type: array
               description: The pictures of chats that were chosen, or that a request for all photos leaves out.
-              items:
-                type: object
-                properties:
-                  id: {type: string}
-                  time: {type: string, format: date-time}
-                  zone: {type: string}
-                  lon: {type: number}
-                  lat: {type: number}
-                  width: {type: integer}
-                  height: {type: integer}
+              items: {$ref: '#/components/schemas/SharedPhoto'}
+    SharePreview:
+      allOf: [{$ref: '#/components/schemas/SharedView'}]
+      required: [withheld, choices]
     SharedDay:
       type: object
       required: [date, distance_m, stays, routes, photos]
@@ -5484,6 +5435,7 @@ components:
           type: array
           items:
             type: object
+            required: [start, end, zone, lon, lat, name, town, country]
             properties:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
@@ -5497,25 +5449,28 @@ components:
           type: array
           items:
             type: object
+            required: [start, end, zone, mode, distance_m, path]
             properties:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
               zone: {type: string}
-              mode: {type: string}
+              mode: {$ref: '#/components/schemas/Mode'}
               distance_m: {type: integer}
-              path: {type: array, items: {type: array, items: {type: number}}, description: Longitudes and latitudes.}
+              path: {type: array, items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}, description: Longitudes and latitudes.}
         photos:
           type: array
-          items:
-            type: object
-            properties:
-              id: {type: string}
-              time: {type: string, format: date-time}
-              zone: {type: string}
-              lon: {type: number}
-              lat: {type: number}
-              width: {type: integer}
-              height: {type: integer}
+          items: {$ref: '#/components/schemas/SharedPhoto'}
+    SharedPhoto:
+      type: object
+      required: [id, time, zone, lon, lat, width, height]
+      properties:
+        id: {type: string}
+        time: {type: string, format: date-time}
+        zone: {type: string}
+        lon: {type: number}
+        lat: {type: number}
+        width: {type: integer}
+        height: {type: integer}
     PrivacyZoneFields:
       type: object
       properties:
@@ -5604,7 +5559,7 @@ components:
       required: [id, rule, severity, state, started, parameters, title, detail, advice]
       properties:
         id: {type: string, format: uuid}
-        rule: {type: string}
+        rule: {$ref: '#/components/schemas/AlertRuleName'}
         severity: {type: string, enum: [warning, critical]}
         state: {type: string, enum: [firing, dismissed, silenced, resolved]}
         started: {type: string, format: date-time}
@@ -5614,11 +5569,16 @@ components:
         title: {type: string}
         detail: {type: string}
         advice: {type: string, description: What to do.}
+    AlertRuleName:
+      type: string
+      description: More may be added.
+      enum: [database-down, quorum-lost, disk-filling, backup-overdue, archive-failing, certificate-expiring, device-silent, live-rejects,
+        import-failed, import-stuck, import-rejects, consumer-lagging, replica-lagging, replica-down, shard-unreachable]
     AlertRule:
       type: object
       required: [rule, enabled, threshold, unit, default, min, max, condition]
       properties:
-        rule: {type: string}
+        rule: {$ref: '#/components/schemas/AlertRuleName'}
         enabled: {type: boolean}
         threshold: {type: integer}
         unit: {type: string, enum: [minutes, hours, days, percent, MB]}
@@ -5644,8 +5604,72 @@ components:
             at: {type: string, format: date-time}
             outcome: {type: string, enum: [delivered, partly-delivered, refused, redirected, login-failed, timeout, unreachable, host-unknown, tls-failed]}
             status: {type: integer, description: 'The HTTP or SMTP status, or 0 without one.'}
+    Cluster:
+      type: object
+      required: [clustered, name, state, paused, primary, durability, quorum, etcd, nodes, slots, archive, problems]
+      properties:
+        clustered: {type: boolean, const: true}
+        name: {type: string}
+        state: {type: string, enum: [healthy, degraded, read_only, unavailable]}
+        paused: {type: boolean, description: Whether automatic failover is paused.}
+        primary: {type: [string, 'null']}
+        durability: {type: string, enum: [quorum, available, asynchronous]}
+        quorum:
+          type: object
+          required: [required, copies]
+          properties:
+            required: {type: integer, description: The copies that a write needs.}
+            copies: {type: integer, description: The primary and the standbys that receive its changes.}
+        etcd:
+          type: object
+          required: [members, up]
+          properties:
+            members: {type: integer}
+            up: {type: integer}
+        nodes:
+          type: array
+          items:
+            type: object
+            required: [name, address, role, state, timeline, lag_bytes, etcd, redis]
+            properties:
+              name: {type: string}
+              address: {type: string}
+              role: {type: string, enum: [primary, sync_standby, standby, not_replicating, unreachable, none]}
+              state: {type: string, description: 'What Patroni reports, such as running.'}
+              timeline: {type: [integer, 'null']}
+              lag_bytes: {type: [integer, 'null']}
+              etcd: {type: string, enum: [up, no_majority, down, none]}
+              redis: {type: string, enum: [primary, replica, down, none]}
+        slots:
+          type: array
+          items:
+            type: object
+            required: [name, active, retained_bytes]
+            properties:
+              name: {type: string}
+              active: {type: boolean}
+              retained_bytes: {type: integer}
+        archive:
+          type: [object, 'null']
+          description: Null if archiving is off or there is no primary.
+          required: [age_seconds, waiting, failing]
+          properties:
+            age_seconds: {type: [integer, 'null']}
+            waiting: {type: integer, description: Log segments that are not archived yet.}
+            failing: {type: boolean}
+        problems:
+          type: array
+          description: The most serious first.
+          items:
+            type: object
+            required: [code, subject, message]
+            properties:
+              code: {type: string}
+              subject: {type: string, description: 'The host, slot or parameter, or empty.'}
+              message: {type: string}
     Index:
       type: object
+      required: [name, table, type, role, purpose, definition, status, bytes, scans, bloat, backlog]
       properties:
         name: {type: string}
         table: {type: string}
@@ -5660,6 +5684,7 @@ components:
         backlog: {type: integer, description: Committed records that it does not have yet.}
     IndexFinding:
       type: object
+      required: [code, severity, index, message, detail, fix, figures]
       properties:
         code:
           type: string
@@ -5673,12 +5698,14 @@ components:
         figures: {type: object, additionalProperties: {type: integer}}
     IndexProgress:
       type: object
+      required: [index, phase, share]
       properties:
         index: {type: string}
         phase: {type: string, description: 'As in pg_stat_progress_create_index, or empty.'}
         share: {type: [number, 'null'], description: How much of this phase is done.}
     IndexJob:
       type: object
+      required: [id, action, state, done, total, seconds, progress, findings, changes, statements, error]
       properties:
         id: {type: string}
         action: {type: string, enum: [check, advise, rebuild, add, drop]}
@@ -5693,6 +5720,7 @@ components:
           type: array
           items:
             type: object
+            required: [index, bytes_before, bytes_after]
             properties:
               index: {type: string}
               bytes_before: {type: integer}
@@ -5702,6 +5730,7 @@ components:
           description: For advice, the statements that took most time, grouped by command and tables.
           items:
             type: object
+            required: [command, tables, calls, millis, pages, query_id]
             properties:
               command: {type: string}
               tables: {type: array, items: {type: string}}
@@ -5732,7 +5761,7 @@ components:
               history:
                 type: array
                 description: Oldest first. Steps without activity are omitted.
-                items: {$ref: '#/components/schemas/StageFigures'}
+                items: {allOf: [{$ref: '#/components/schemas/StageFigures'}], required: [start]}
     StageFigures:
       type: object
       required: [records, rate, rejects, batches, latency_ms, queue]
@@ -5826,16 +5855,12 @@ components:
         geometry: {type: object, description: 'A GeoJSON Point, Polygon or MultiPolygon. An edge of more than 180 degrees takes the short way.'}
     Geofence:
       type: object
-      required: [id, name, shape, bbox, created, inside]
+      oneOf: [{$ref: '#/components/schemas/CircleShape'}, {$ref: '#/components/schemas/PolygonShape'}]
+      required: [id, name, bbox, created, inside]
       properties:
         id: {type: string, description: It never changes.}
         name: {type: string}
-        shape: {type: string, enum: [circle, polygon]}
-        lon: {type: number}
-        lat: {type: number}
-        radius: {type: number, description: Metres.}
-        geometry: {type: object, description: A GeoJSON Polygon or MultiPolygon. Longitudes continue beyond ±180 across the antimeridian.}
-        bbox: {type: array, items: {type: number}, description: 'West, south, east, north. West is less than east.'}
+        bbox: {type: array, items: {type: number}, minItems: 4, maxItems: 4, description: 'West, south, east, north. West is less than east.'}
         created: {type: string, format: date-time}
         inside:
           type: array
@@ -5848,6 +5873,31 @@ components:
               name: {type: string}
               own: {type: boolean}
               since: {type: [string, 'null'], format: date-time, description: Null if it was inside when the geofence was drawn.}
+    CircleShape:
+      type: object
+      required: [shape, lon, lat, radius]
+      properties:
+        shape: {type: string, enum: [circle]}
+        lon: {type: number}
+        lat: {type: number}
+        radius: {type: number, description: Metres.}
+    PolygonShape:
+      type: object
+      required: [shape, geometry]
+      properties:
+        shape: {type: string, enum: [polygon]}
+        geometry:
+          description: GeoJSON. Longitudes continue beyond ±180 across the antimeridian.
+          oneOf:
+            - {type: object, required: [type, coordinates], properties: {type: {const: Polygon}, coordinates: {type: array, items: {$ref: '#/components/schemas/Ring'}}}}
+            - {$ref: '#/components/schemas/MultiPolygon'}
+    Ring: {type: array, description: A closed line of longitudes and latitudes., items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}}
+    MultiPolygon:
+      type: object
+      required: [type, coordinates]
+      properties:
+        type: {const: MultiPolygon}
+        coordinates: {type: array, items: {type: array, items: {$ref: '#/components/schemas/Ring'}}}
     Geofences:
       type: object
       required: [geofences]
@@ -5944,12 +5994,12 @@ components:
         days: {type: array, items: {type: string, format: date}, description: 'The changed days, if there are at most 31.'}
     Webhook:
       type: object
-      required: [id, url, type, device, bbox, delivered, waiting, missed, failures]
+      required: [id, url, type, device, bbox, delivered, waiting, missed, failures, geofence]
       properties:
         id: {type: string, format: uuid}
         url: {type: string, description: The URL without user name and password.}
         secret: {type: string}
-        type: {type: array, items: {type: string}}
+        type: {type: array, items: {type: string, enum: [position, enter, leave, import, days]}}
         device: {type: array, items: {type: string}}
         geofence: {type: array, items: {type: string}}
         bbox: {type: array, items: {type: number}}
@@ -5967,6 +6017,9 @@ components:
               type: string
               enum: [delivered, refused, redirected, timeout, unreachable, host-unknown, tls-failed, address-forbidden]
             status: {type: integer, description: 'HTTP status, or 0 if there was no response.'}
+    NewWebhook:
+      allOf: [{$ref: '#/components/schemas/Webhook'}]
+      required: [secret]
     Problem:
       type: object
       examples:
@@ -5994,7 +6047,7 @@ components:
           items: {$ref: '#/components/schemas/PartHealth'}
     Account:
       type: object
-      required: [id, name, role, state, created, lastUsed, invitationExpires]
+      required: [id, name, role, state, created, lastUsed, invitationExpires, problem, shard]
       properties:
         id: {type: integer}
         name: {type: string}
@@ -6031,7 +6084,18 @@ components:
               schema: {type: [integer, 'null']}
               accounts: {type: [integer, 'null'], description: The number of members.}
               bytes: {type: [integer, 'null'], description: The size of the database.}
-        strategy: {type: [object, 'null'], description: A `ShardStrategy`. Only the coordinator has one.}
+        strategy:
+          description: A `ShardStrategy` with all fields of its kind. Only the coordinator has one.
+          oneOf:
+            - type: [object, 'null'] # Beside oneOf, openapi-typescript would drop the null.
+              required: [kind, buckets]
+              properties: {kind: {const: hash}, buckets: {type: object, additionalProperties: {type: integer}}}
+            - type: object
+              required: [kind, ranges]
+              properties: {kind: {const: range}, ranges: {type: array, items: {allOf: [{$ref: '#/components/schemas/ShardRange'}], required: [to]}}}
+            - type: object
+              required: [kind, regions, fallback]
+              properties: {kind: {const: region}, regions: {type: array, items: {$ref: '#/components/schemas/ShardRegion'}}, fallback: {type: [string, 'null']}}
     AccountMove:
       type: object
       required: [id, batch, account, name, from, to, url, reason, step, abortable, bytes, copiedBytes, pauseMillis, problem, history, created, finished]
@@ -6098,13 +6162,7 @@ components:
         ranges:
           description: For `range`.
           type: array
-          items:
-            type: object
-            required: [shard, from]
-            properties:
-              shard: {type: string}
-              from: {type: integer, minimum: 1}
-              to: {type: [integer, 'null'], description: The last account number; null for no end.}
+          items: {$ref: '#/components/schemas/ShardRange'}
         regions:
           description: For `region`.
           type: array
@@ -6116,6 +6174,20 @@ components:
               countries: {type: array, items: {type: string}, description: ISO 3166-1 alpha-2 codes.}
               area: {type: [object, 'null'], description: 'GeoJSON that consists of polygons. Responses have one MultiPolygon.'}
         fallback: {type: [string, 'null'], description: 'For `region`: the shard for homes outside all regions.'}
+    ShardRange:
+      type: object
+      required: [shard, from]
+      properties:
+        shard: {type: string}
+        from: {type: integer, minimum: 1}
+        to: {type: [integer, 'null'], description: The last account number; null for no end.}
+    ShardRegion:
+      type: object
+      required: [shard, countries, area]
+      properties:
+        shard: {type: string}
+        countries: {type: array, items: {type: string}}
+        area: {oneOf: [{$ref: '#/components/schemas/MultiPolygon'}, {type: 'null'}]}
     AccountContents:
       type: object
       required: [account, contents]
@@ -6226,15 +6298,15 @@ components:
     Summary:
       type: object
       examples:
-        - {"generation": 12, "fixes": 3, "first": "2020-01-02T03:04:05.678Z", "last": "2020-02-01T00:00:00Z", "days": 2, "bounds": [13.3, 52.4, 13.5, 52.6], "features": {"stay": 4}, "sources": [{"feed": "google.records", "fixes": 3}], "countries": 1, "sample": false}
-      required: [generation, fixes, first, last, days, bounds, features, sources, countries, sample]
+        - {"generation": 12, "fixes": 3, "first": "2020-01-02T03:04:05.678Z", "last": "2020-02-01T00:00:00Z", "days": 2, "bounds": [13.3, 52.4, 13.5, 52.6], "features": {"stay": 4}, "sources": [{"feed": "google.records", "fixes": 3}], "countries": 1, "located": true, "sample": false}
+      required: [generation, fixes, first, last, days, bounds, features, sources, countries, sample, located]
       properties:
         generation: {type: integer}
         fixes: {type: integer}
         first: {type: [string, 'null'], format: date-time}
         last: {type: [string, 'null'], format: date-time}
         days: {type: integer}
-        bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}}
+        bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}, minItems: 4, maxItems: 4}
         features: {type: object, description: Counts by kind., additionalProperties: {type: integer}}
         albums: {type: integer, description: 'How many records of the kind `memory` are albums, which belong to `photos`.'}
         sources:
@@ -6256,7 +6328,7 @@ components:
       required: [columns, rows]
       properties:
         columns: {type: array, items: {type: string}}
-        rows: {type: array, items: {type: array}}
+        rows: {type: array, items: {type: array, items: {type: [string, number, boolean, 'null']}}}
         next: {type: [string, 'null'], description: 'For a day, the `after` value with which to continue in `/api/points`.'}
     Points:
       type: object
@@ -6269,7 +6341,7 @@ components:
           type: array
           description: time, lon, lat, accuracy, altitude, speed, course, method, device, source
           items: {type: string}
-        rows: {type: array, items: {type: array}}
+        rows: {type: array, items: {type: array, items: {type: [string, number, boolean, 'null']}}}
         next: {type: [string, 'null'], description: Cursor of the next page.}
     Day:
       type: object
@@ -6361,8 +6433,8 @@ components:
         day: {type: string, format: date, description: The user's local day.}
         zone: {type: string, description: 'As for an entry.'}
         title: {type: string}
-        at: {type: array, items: {type: number}, description: Longitude and latitude from its metadata.}
-        inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
+        at: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Longitude and latitude from its metadata.}
+        inferredAt: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Where the user was when a photo without a position was taken.}
         file: {$ref: '#/components/schemas/PhotoFile'}
         place: {type: string, description: The ID of the place where the user was staying.}
         favourite: {type: boolean, description: Present if it is a favourite in Google Photos.}
@@ -6410,8 +6482,8 @@ components:
         profile: {type: string, description: The Netflix profile that played it.}
         preview: {type: boolean, description: Whether a play is a trailer or other supplement.}
         session: {type: string, description: 'In a list, the ID of the first listed play of its listening session.'}
-        at: {type: array, items: {type: number}, description: 'Longitude and latitude, WGS 84.'}
-        inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
+        at: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: 'Longitude and latitude, WGS 84.'}
+        inferredAt: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Where the user was when a photo without a position was taken.}
         file: {$ref: '#/components/schemas/PhotoFile'}
         distanceMeters: {type: number}
         movingSeconds: {type: number}
@@ -6475,13 +6547,13 @@ components:
         recorded_by: {$ref: '#/components/schemas/Recorder'}
     Move:
       type: object
-      required: [start, end, mode, distance_m, points, why, sources]
+      required: [start, end, mode, distance_m, points, why, sources, path, seconds]
       properties:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
-        mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
+        mode: {$ref: '#/components/schemas/Mode'}
         distance_m: {type: integer, description: 'Distance in metres, slightly more than the straight lines between the points.'}
-        path: {type: array, description: 'Coordinates along the route, longitude first.', items: {type: array, items: {type: number}}}
+        path: {type: array, description: 'Coordinates along the route, longitude first.', items: {type: array, items: {type: number}, minItems: 2, maxItems: 2}}
         seconds: {type: array, description: 'For each coordinate, the seconds since the start.', items: {type: integer}}
         points: {type: integer, description: Number of points that it is based on.}
         why: {type: string, description: Human-readable reason why it is shown.}
@@ -6492,9 +6564,10 @@ components:
         duration_s: {type: integer}
         from: {$ref: '#/components/schemas/MoveEnd'}
         to: {$ref: '#/components/schemas/MoveEnd'}
+    Mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
     MoveEnd:
       type: object
-      required: [name, lon, lat]
+      required: [name, lon, lat, town]
       properties:
         name: {type: string, description: The place of the adjacent stay; otherwise the district or town.}
         town: {type: string, description: Empty on the open sea.}
@@ -6524,7 +6597,7 @@ components:
     Moves:
       type: object
       examples:
-        - {"moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
+        - {"moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "path": [[12.4921, 55.6867], [12.6508, 55.6297]], "seconds": [0, 1500], "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
       required: [moves, generation]
       properties:
         moves:
@@ -6536,14 +6609,14 @@ components:
     Diary:
       type: object
       examples:
-        - {"diary": [{"date": "2019-05-07", "start": "2019-05-06T22:00:00Z", "end": "2019-05-07T22:00:00Z", "zone": "Europe/Copenhagen", "stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "derived from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}]}], "generation": 7}
+        - {"diary": [{"date": "2019-05-07", "start": "2019-05-06T22:00:00Z", "end": "2019-05-07T22:00:00Z", "zone": "Europe/Copenhagen", "stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "derived from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "path": [[12.4921, 55.6867], [12.6508, 55.6297]], "seconds": [0, 1500], "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "gaps": []}], "generation": 7}
       required: [diary, generation]
       properties:
         diary:
           type: array
           items:
             type: object
-            required: [date, start, end, zone, stays, moves]
+            required: [date, start, end, zone, stays, moves, gaps]
             properties:
               date: {type: string, format: date}
               start: {type: string, format: date-time}
@@ -6680,8 +6753,8 @@ components:
               type: array
               description: 'For each country, its ranges of days: the index of the first day and the number of days.'
               items: {type: object, required: [code, days], properties: {code: {type: string}, days: {type: array, items: {$ref: '#/components/schemas/Pair'}}}}
-            years: {type: array, description: As in `/api/years`., items: {type: object}}
-            bounds: {type: array, description: 'West, south, east and north of all stays and moves.', items: {type: number}}
+            years: {type: array, items: {$ref: '#/components/schemas/Year'}}
+            bounds: {type: array, description: 'West, south, east and north of all stays and moves.', items: {type: number}, minItems: 4, maxItems: 4}
     Years:
       type: object
       examples:
@@ -6690,22 +6763,23 @@ components:
       properties:
         years:
           type: array
-          items:
-            type: object
-            required: [year, days, distance_m, minutes, nights_away, trips, countries, towns, places]
-            properties:
-              year: {type: integer}
-              days: {type: integer, description: Number of days with data.}
-              distance_m: {type: object, description: Metres by travel mode., additionalProperties: {type: integer}}
-              minutes: {type: object, description: Metres by travel mode., additionalProperties: {type: integer}}
-              nights_away: {type: integer}
-              trips: {type: integer}
-              countries: {type: array, items: {type: string}}
-              towns: {type: integer}
-              places: {type: integer}
-              best: {type: array, items: {$ref: '#/components/schemas/BestDay'}}
+          items: {$ref: '#/components/schemas/Year'}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
+    Year:
+      type: object
+      required: [year, days, distance_m, minutes, nights_away, trips, countries, towns, places, best]
+      properties:
+        year: {type: integer}
+        days: {type: integer, description: Number of days with data.}
+        distance_m: {type: object, description: Metres by travel mode., additionalProperties: {type: integer}}
+        minutes: {type: object, description: Minutes by travel mode., additionalProperties: {type: integer}}
+        nights_away: {type: integer}
+        trips: {type: integer}
+        countries: {type: array, items: {type: string}}
+        towns: {type: integer}
+        places: {type: integer}
+        best: {type: array, items: {$ref: '#/components/schemas/BestDay'}}
     Place:
       type: object
       required: [id, name, named, lon, lat, town, country, country_code, hue, visits, minutes, first, last]
@@ -6820,16 +6894,11 @@ components:
           type: array
           items:
             type: object
-            required: [id, made, subject, text]
+            allOf: [{$ref: '#/components/schemas/NoteAnchor'}]
+            required: [id, made, text]
             properties:
               id: {type: string, format: uuid, description: The correction that wrote this version.}
               made: {type: string, format: date-time}
-              subject: {type: string, enum: [day, place, trip]}
-              date: {type: string, format: date}
-              first_day: {type: string, format: date}
-              last_day: {type: string, format: date}
-              lon: {type: number}
-              lat: {type: number}
               text: {type: string}
               place:
                 type: object
@@ -6840,6 +6909,15 @@ components:
                   name: {type: string}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
+    NoteAnchor:
+      description: What a note is attached to.
+      oneOf:
+        - required: [subject, date]
+          properties: {subject: {type: string, enum: [day]}, date: {type: string, format: date}}
+        - required: [subject, lon, lat]
+          properties: {subject: {type: string, enum: [place]}, lon: {type: number}, lat: {type: number}}
+        - required: [subject, first_day, last_day]
+          properties: {subject: {type: string, enum: [trip]}, first_day: {type: string, format: date}, last_day: {type: string, format: date}}
     Outliers:
       type: object
       examples:
@@ -7026,7 +7104,7 @@ components:
         missingPermissions:
           type: array
           description: Optional permissions that the key lacks. Without `stack.read`, the photos of a stack appear separately. Without `asset.statistics`, every sync lists all assets.
-          items: {type: string}
+          items: {type: string, enum: [stack.read, asset.statistics]}
     ItemSelection:
       type: object
       required: [ids]
@@ -7067,7 +7145,7 @@ components:
         keptIds: {type: array, items: {type: string}, description: The first 100 of the kept ones.}
     RemovedItem:
       type: object
-      required: [id, kind, title, time, deleted, removed]
+      required: [id, kind, title, time, deleted, removed, conversation]
       properties:
         id: {type: string}
         kind: {type: string}
@@ -7078,7 +7156,7 @@ components:
         removed: {type: string, format: date-time, description: When it was hidden or deleted.}
     ItemOutcome:
       type: object
-      required: [items, files]
+      required: [items, files, attachments]
       properties:
         attachments: {$ref: '#/components/schemas/AttachmentOutcome'}
         items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
@@ -7087,7 +7165,7 @@ components:
           description: The imported files that contain the deleted items.
           items:
             type: object
-            required: [name, bytes, action]
+            required: [name, bytes, action, contents, locationOnly]
             properties:
               name: {type: string}
               bytes: {type: integer}
@@ -7359,9 +7437,10 @@ components:
     LiveDevice:
       allOf:
         - {$ref: '#/components/schemas/DeviceProfile'}
-      required: [id, name, app, feed, own, forwards, friends, encrypted, created, keyState, lastMessage, silent, counts]
+      required: [id, name, app, feed, own, forwards, friends, encrypted, created, keyState, lastMessage, silent, counts, gateway, speedUnit, mapping, expires, usualSilenceSeconds, position, battery]
       properties:
         id: {type: string, description: Derived from the device's initial name. Never changes.}
+        mapping: {type: object, additionalProperties: {type: string}}
         feed: {type: string}
         gateway: {type: [string, 'null'], description: The device that it sends through.}
         encrypted: {type: boolean, description: Whether it has a secret.}
@@ -7441,6 +7520,12 @@ components:
       type: object
       description: Record counts. `read` is the sum of the others. A point with a battery level counts as two records.
       required: [read, stored, duplicate, superseded, rejected]
+      properties:
+        read: {type: integer}
+        stored: {type: integer}
+        duplicate: {type: integer}
+        superseded: {type: integer}
+        rejected: {type: integer}
       additionalProperties: {type: integer}
     Journals:
       type: object
@@ -7833,7 +7918,7 @@ components:
         rejected: {type: integer}
     ApiKey:
       type: object
-      required: [id, name, kinds, created, last_used]
+      required: [id, name, kinds, created, last_used, expires, expired]
       properties:
         id: {type: string, format: uuid}
         name: {type: string}
@@ -7843,6 +7928,9 @@ components:
         expires: {type: [string, 'null'], format: date-time, description: Null if the key never expires.}
         expired: {type: boolean, description: An expired key gets 401 with the code `api-key-expired`.}
         key: {type: string, description: 'The secret, shown once.'}
+    NewApiKey:
+      allOf: [{$ref: '#/components/schemas/ApiKey'}]
+      required: [key]
     OidcStatus:
       type: object
       required: [provider]
@@ -7993,7 +8081,7 @@ components:
         address: {type: string, description: 'In lower case; empty if there is none.'}
     MailThreadRow:
       type: object
-      required: [id, time, subject, snippet, labels, hasAttachments, count, senders]
+      required: [id, time, subject, snippet, labels, hasAttachments, count, senders, ownLabels]
       properties:
         id: {type: string}
         time: {type: [string, 'null'], description: 'A UTC timestamp.'}
@@ -8013,7 +8101,7 @@ components:
         indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
     MailHeaders:
       type: object
-      required: [id, time, subject, snippet, labels, hasAttachments, from, to, cc, bcc]
+      required: [id, time, subject, snippet, labels, hasAttachments, from, to, cc, bcc, ownLabels]
       properties:
         id: {type: string}
         time: {type: [string, 'null'], description: 'A UTC timestamp.'}
@@ -8038,7 +8126,7 @@ components:
         indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
     MailLabels:
       type: object
-      required: [labels, indexing]
+      required: [labels, indexing, counts]
       properties:
         counts:
           type: array
@@ -8070,7 +8158,7 @@ components:
         inline: {type: boolean, description: 'Whether the HTML shows it.'}
     MailContent:
       type: object
-      required: [id, text, html, blockedImages, attachments, notices, unavailable]
+      required: [id, text, html, blockedImages, attachments, notices, unavailable, remoteImages]
       properties:
         id: {type: string}
         text: {type: string}
@@ -8095,7 +8183,7 @@ components:
         total: {type: integer}
     ContactCard:
       type: object
-      required: [id, name, text, links, source]
+      required: [id, name, text, links, source, earlierText]
       properties:
         id: {type: string}
         name: {type: string}
@@ -8131,10 +8219,10 @@ components:
         wallClock: {type: boolean, description: 'Whether the export has no zone, so that `time` is the written time as if it were UTC.'}
         sender: {type: [string, 'null']}
         senderContact: {$ref: '#/components/schemas/LinkedContact'}
-        direction: {type: [string, 'null'], description: '`in` or `out`, if the export shows it.'}
+        direction: {type: [string, 'null'], enum: [in, out, null], description: Null unless the export shows it.}
         system: {type: boolean, description: Whether it is a notice of the service.}
         text: {type: string}
-        at: {type: [array, 'null'], items: {type: number}, description: The longitude and latitude that it shares.}
+        at: {type: [array, 'null'], items: {type: number}, minItems: 2, maxItems: 2, description: The longitude and latitude that it shares.}
         locationDeleted: {type: boolean, description: Whether it shared a location in a period that was deleted.}
         call: {type: [string, 'null'], description: '`incoming`, `outgoing`, `missed`, `voicemail`, `rejected` or `blocked`.'}
         seconds: {type: [number, 'null'], description: The duration of a call.}
@@ -8144,6 +8232,7 @@ components:
           type: array
           items:
             type: object
+            required: [emoji]
             properties:
               emoji: {type: string}
               sender: {type: string}
