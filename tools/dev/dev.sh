@@ -29,6 +29,7 @@ cd "$home" || exit
 work=$home/target/dev
 mkdir -p "$work"
 sh webroot/build.sh packages
+(cd webroot && npm run --silent types >/dev/null) # for editors
 for variable in $(env | sed -n 's/^\(LAKE_[A-Z0-9_]*\)=.*/\1/p'); do
   [ "$variable" = LAKE_PG_BIN ] || unset "$variable"
 done
