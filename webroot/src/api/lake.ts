@@ -1,6 +1,7 @@
-import { ApiError, generations, getJson, postJson, secret, send } from './http'
+import type { ResponseOf, Schemas } from '../schema'
+import { ApiError, getJson, postJson, secret, send } from './http'
 import type {
-  Bin, Bounds, Browser, Correction, Day, DayCount, DiaryDay, Entry, Granularity, Health, ImportId, ImportList, Kind, Overview, Place, Reject, Rereadable, Session, Source, Statement, Summary, Table, UnassignedDay, WatchedFolder,
+  Bin, Bounds, Browser, Correction, Day, DayCount, DiaryDay, Entry, Granularity, Health, ImportId, ImportList, Kind, Overview, Place, Rereadable, Session, Source, Summary, Table, UnassignedDay, WatchedFolder,
 } from './types'
 import { w } from '../words'
 
@@ -21,13 +22,13 @@ export const session = () => getJson<Session>('/api/session')
 
 /** Opens a session with the access token, or with the code of a printed link, and keeps its secret. Returns a member's new access token. */
 export async function signIn(token: string): Promise<string | undefined> {
-  const opened = (await (await postJson('/api/session', { token })).json()) as { secret: string; token?: string }
+  const opened = (await (await postJson('/api/session', { token })).json()) as ResponseOf<'/api/session', 'post'>
   secret.keep(opened.secret)
   return opened.token
 }
 
 /** A one-time code that continues this browser's session at another address. */
-export const createHandover = async (): Promise<string> => ((await (await postJson('/api/session/handover', {})).json()) as { code: string }).code
+export const createHandover = async (): Promise<string> => ((await (await postJson('/api/session/handover', {})).json()) as Schemas['SignInCode']).code
 
 /** Ends the session of this browser. The secret is forgotten in any case. */
 export async function signOut(): Promise<void> {
@@ -38,44 +39,42 @@ export async function signOut(): Promise<void> {
   }
 }
 
-export const browsers = async (): Promise<Browser[]> => (await getJson<{ sessions: Browser[] }>('/api/sessions')).sessions
+export const browsers = async (): Promise<Browser[]> => (await getJson<ResponseOf<'/api/sessions'>>('/api/sessions')).sessions
 export const signOutBrowser = (id: string) => send(`/api/sessions/${id}`, { method: 'DELETE' })
 export const signOutEverywhere = () => send('/api/sessions', { method: 'DELETE' })
-/** `located`: whether any record has a position. */
-export type LakeSummary = Summary & { located: boolean }
-export const summary = () => getJson<LakeSummary>('/api/summary')
-export const sources = async (): Promise<Source[]> => (await getJson<{ sources: Source[] }>('/api/sources')).sources
+export const summary = () => getJson<Summary>('/api/summary')
+export const sources = async (): Promise<Source[]> => (await getJson<ResponseOf<'/api/sources'>>('/api/sources')).sources
 
 export const histogram = async (by: Granularity, p: Period = {}, signal?: AbortSignal): Promise<Bin[]> =>
-  (await getJson<{ bins: Bin[] }>(`/api/histogram${query({ by, from: p.from, to: p.to })}`, signal)).bins
+  (await getJson<ResponseOf<'/api/histogram'>>(`/api/histogram${query({ by, from: p.from, to: p.to })}`, signal)).bins
 
 /** All points of a UTC day. */
 export const day = (d: string, signal?: AbortSignal) => getJson<Day>(`/api/days/${d}`, signal)
 
 export const daysIn = async (b: Bounds, p: Period, signal?: AbortSignal): Promise<DayCount[]> =>
-  (await getJson<{ days: DayCount[] }>(`/api/days${query({ bbox: b.join(','), from: p.from, to: p.to })}`, signal)).days
+  (await getJson<ResponseOf<'/api/days'>>(`/api/days${query({ bbox: b.join(','), from: p.from, to: p.to })}`, signal)).days
 
 /** The whole life at one look, or null until the days have been worked out. */
-export const life = async (zone: string): Promise<Overview | null> => (await getJson<{ life: Overview | null }>(`/api/life${query({ zone })}`)).life
+export const life = async (zone: string): Promise<Overview | null> => (await getJson<ResponseOf<'/api/life'>>(`/api/life${query({ zone })}`)).life
 
 /** Gives a place its name in the language of the page. */
 const inWords = <T extends { name: string }>(place: T): T => ({ ...place, name: w.placeName(place.name) })
 
 /** The days of a period on which something is known, with their stays and moves. */
 export const diary = async (p: Period, signal?: AbortSignal): Promise<DiaryDay[]> =>
-  (await getJson<{ diary: DiaryDay[] }>(`/api/diary${query({ from: p.from, to: p.to })}`, signal)).diary.map((d) => ({ ...d, stays: d.stays.map((s) => ({ ...s, place: inWords(s.place) })) }))
+  (await getJson<ResponseOf<'/api/diary'>>(`/api/diary${query({ from: p.from, to: p.to })}`, signal)).diary.map((d) => ({ ...d, stays: d.stays.map((s) => ({ ...s, place: inWords(s.place) })) }))
 
 /** The days of a period that have points but no stay or move. */
-export const unassigned = async (p: Period): Promise<UnassignedDay[]> => (await getJson<{ unassigned: UnassignedDay[] }>(`/api/unassigned${query({ ...p })}`)).unassigned
+export const unassigned = async (p: Period): Promise<UnassignedDay[]> => (await getJson<ResponseOf<'/api/unassigned'>>(`/api/unassigned${query({ ...p })}`)).unassigned
 
 /** What was read, written, seen and done in some days. @param zone time zone of times without one, on days when the user's is unknown */
 export const entries = async (p: Period, zone: string, signal?: AbortSignal): Promise<Entry[]> =>
-  (await getJson<{ entries: Entry[] }>(`/api/entries${query({ ...p, zone })}`, signal)).entries
+  (await getJson<ResponseOf<'/api/entries'>>(`/api/entries${query({ ...p, zone })}`, signal)).entries
 
 /** On which days there are entries, the latest first. */
-export const entryDays = async (zone: string): Promise<{ day: string; count: number }[]> => (await getJson<{ days: { day: string; count: number }[] }>(`/api/entry-days${query({ zone })}`)).days
+export const entryDays = async (zone: string): Promise<{ day: string; count: number }[]> => (await getJson<ResponseOf<'/api/entry-days'>>(`/api/entry-days${query({ zone })}`)).days
 
-export const entry = (id: string, zone: string, signal?: AbortSignal) => getJson<Entry & { statements: Statement[] }>(`/api/entries/${id}${query({ zone })}`, signal)
+export const entry = (id: string, zone: string, signal?: AbortSignal) => getJson<ResponseOf<'/api/entries/{id}'>>(`/api/entries/${id}${query({ zone })}`, signal)
 
 /** A kind of measurements, each with its time (UTC milliseconds) and value, by source. */
 export const measured = async (kind: string, p: Period, signal?: AbortSignal): Promise<[number, number][][]> =>
@@ -88,7 +87,7 @@ export const points = (p: Period, signal?: AbortSignal) => getJson<Table>(`/api/
 export async function places(signal?: AbortSignal): Promise<Place[]> {
   const all: Place[] = []
   for (let after: string | undefined, more = true; more; more = after !== undefined) {
-    const page = await getJson<{ places: Place[]; next?: string }>(`/api/places${query({ limit: 10_000, after })}`, signal)
+    const page = await getJson<ResponseOf<'/api/places'>>(`/api/places${query({ limit: 10_000, after })}`, signal)
     all.push(...page.places.map(inWords))
     after = page.next
   }
@@ -96,17 +95,17 @@ export async function places(signal?: AbortSignal): Promise<Place[]> {
 }
 
 /** A place with start and end of each visit, in seconds since 1970. */
-export async function place(id: string, signal?: AbortSignal): Promise<{ place: Place; zone: string; visits: [number, number][] }> {
-  const answer = await getJson<{ place: Place; zone: string; visits: [number, number][] }>(`/api/places/${id}`, signal)
+export async function place(id: string, signal?: AbortSignal): Promise<Schemas['PlaceVisits']> {
+  const answer = await getJson<Schemas['PlaceVisits']>(`/api/places/${id}`, signal)
   return { ...answer, place: inWords(answer.place) }
 }
 
 /** The most visited places that nobody has named. */
-export const unnamed = async (): Promise<Place[]> => (await getJson<{ unnamed: Place[] }>('/api/unnamed')).unnamed.map(inWords)
+export const unnamed = async (): Promise<Place[]> => (await getJson<ResponseOf<'/api/unnamed'>>('/api/unnamed')).unnamed.map(inWords)
 
 /** Corrects the life of the person and returns the ids of the corrections, so that they can be taken back. */
 export const correct = async (corrections: Correction[]): Promise<string[]> =>
-  ((await (await postJson('/api/corrections', { corrections })).json()) as { ids: string[] }).ids
+  ((await (await postJson('/api/corrections', { corrections })).json()) as ResponseOf<'/api/corrections', 'post'>).ids
 
 export const takeBack = (id: string) => send(`/api/corrections/${id}`, { method: 'DELETE' })
 
@@ -115,41 +114,40 @@ export const imports = () => getJson<ImportList>('/api/imports')
 export const rereadable = () => getJson<Rereadable>('/api/imports/rereadable')
 /** @param kinds what was left out or removed and is wanted now */
 export const readAgain = async (id: ImportId, acceptFewer: boolean, kinds: string[], options: Record<string, string> = {}): Promise<ImportId> =>
-  ((await (await postJson(`/api/imports/${id}/reread${query({ ...options, acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as { id: ImportId }).id
-export const kinds = async (): Promise<Kind[]> => (await getJson<{ kinds: Kind[] }>('/api/kinds')).kinds
+  ((await (await postJson(`/api/imports/${id}/reread${query({ ...options, acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as Schemas['Started']).id
+export const kinds = async (): Promise<Kind[]> => (await getJson<ResponseOf<'/api/kinds'>>('/api/kinds')).kinds
 
-export const folders = async (): Promise<WatchedFolder[]> => (await getJson<{ folders: WatchedFolder[] }>('/api/folders')).folders
+export const folders = async (): Promise<WatchedFolder[]> => (await getJson<Schemas['Folders']>('/api/folders')).folders
 /** Watches a folder no more, and returns the others. */
 export const leaveFolder = async (path: string): Promise<WatchedFolder[]> =>
-  ((await (await send(`/api/folders${query({ path })}`, { method: 'DELETE' })).json()) as { folders: WatchedFolder[] }).folders
+  ((await (await send(`/api/folders${query({ path })}`, { method: 'DELETE' })).json()) as Schemas['Folders']).folders
 
 /** Removes a kind of data from one import, or from all. `imports`: those that had it. */
-export const removeKind = async (name: string, id?: ImportId, attachments = false): Promise<{ removed: number; imports: ImportId[] }> =>
-  (await (await send((id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`) + (attachments ? '?attachments=true' : ''), { method: 'DELETE' })).json()) as { removed: number; imports: ImportId[] }
+export const removeKind = async (name: string, id?: ImportId, attachments = false): Promise<Schemas['KindsRemoved']> =>
+  (await (await send((id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`) + (attachments ? '?attachments=true' : ''), { method: 'DELETE' })).json()) as Schemas['KindsRemoved']
 /** Lets an import rest, also after a restart of the lake. */
 export const pauseImport = (id: ImportId) => postJson(`/api/imports/${id}/pause`, {})
 export const resumeImport = (id: ImportId) => postJson(`/api/imports/${id}/resume`, {})
 export const cancelImport = (id: ImportId) => postJson(`/api/imports/${id}/cancel`, {})
 
 export async function undoImport(id: ImportId): Promise<number> {
-  const undone = (await (await send(`/api/imports/${id}`, { method: 'DELETE' })).json()) as { removed: number; generation?: number }
-  generations.observe(undone.generation)
+  const undone = (await (await send(`/api/imports/${id}`, { method: 'DELETE' })).json()) as Schemas['Undone']
   return undone.removed
 }
 
 export const rejects = (id: ImportId, path: string, offset: number, limit: number) =>
-  getJson<{ rejects: Reject[]; total: number }>(`/api/imports/${id}/rejects${query({ path, offset, limit })}`)
+  getJson<Schemas['Rejects']>(`/api/imports/${id}/rejects${query({ path, offset, limit })}`)
 
 export const importSample = async (): Promise<ImportId> =>
-  ((await (await postJson('/api/imports/sample', {})).json()) as { id: ImportId }).id
+  ((await (await postJson('/api/imports/sample', {})).json()) as Schemas['Started']).id
 
 /** Imports uploaded files. `keep`: whether the lake keeps them; undefined for what its settings say. `without`: kinds of data that it leaves out. */
 export const importUploads = async (ids: string[], keep: boolean | undefined, without: string[]): Promise<ImportId> =>
-  ((await (await postJson('/api/imports', { uploads: ids.map((id) => ({ id })), keep, without })).json()) as { id: ImportId }).id
+  ((await (await postJson('/api/imports', { uploads: ids.map((id) => ({ id })), keep, without })).json()) as Schemas['Started']).id
 
 /** Begins to upload a file and returns the id of the upload. */
 export const beginUpload = async (name: string, size: number): Promise<string> =>
-  ((await (await postJson('/api/uploads', { name, size })).json()) as { id: string }).id
+  ((await (await postJson('/api/uploads', { name, size })).json()) as Schemas['Started']).id
 
 /** How many bytes of an upload have arrived, or undefined if the lake does not know it any more. */
 export async function uploadOffset(id: string): Promise<number | undefined> {

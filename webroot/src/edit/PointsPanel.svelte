@@ -51,7 +51,7 @@
   const exclude = () => change(() => correct([{ kind: 'exclude-points', points: included.map(listed) }], s.excluded(included.length)))
   function restore() {
     const changed = withoutPoints(editor.exclusions, excluded)
-    const before = editor.exclusions.filter((e) => changed.some((c) => c.id === e.id)).map((e) => ({ id: e.id, correction: { kind: 'exclude-points', points: e.points } }))
+    const before = editor.exclusions.filter((e) => changed.some((c) => c.id === e.id)).map((e) => ({ id: e.id, correction: { kind: 'exclude-points' as const, points: e.points } }))
     return change(() => replace(before, changed.filter((c) => c.points.length).map((c) => ({ kind: 'exclude-points', points: c.points })), s.restored(excluded.length)))
   }
 </script>

@@ -3,7 +3,7 @@ import type { Correction, Place } from '../api/types'
 import { tell } from './corrections'
 import { dayOf } from './format'
 
-const cafe: Place = { id: 'a', name: 'Café Jules', named: true, lon: 5.12, lat: 52.09, town: 'Utrecht', country_code: 'NL', hue: 1, visits: 3, minutes: 60, first: '', last: '' }
+const cafe: Place = { id: 'a', name: 'Café Jules', named: true, lon: 5.12, lat: 52.09, town: 'Utrecht', country: 'Netherlands', country_code: 'NL', hue: 1, visits: 3, minutes: 60, first: '', last: '' }
 const say = (c: Correction) => tell(c, [{ ...cafe, id: 'b', name: 'Elsewhere', lon: 6 }, cafe], (id) => `Phone ${id}`)
 const noon = '2019-05-07T12:00:00Z'
 
@@ -19,4 +19,4 @@ test.each([
   ['retime-stay', 'Stay times changed'], ['merge-stays', 'Stays merged'], ['split-stay', 'Stay split'], ['hide-stay', 'Stay hidden'], ['confirm-stay', 'Stay confirmed'],
   ['delete', 'Period permanently deleted and excluded from future imports'], ['prefer-payload', 'Google Timeline: use the most accurate version of conflicting records'], ['of-the-future', 'Other correction'],
 ])('%s is described', (kind, text) =>
-  expect(say({ kind, at: noon, first: noon, last: noon, start: noon, end: noon, source: 'google.records', payload: 'most-accurate' }).text).toBe(text))
+  expect(say({ kind: kind as Correction['kind'], at: noon, first: noon, last: noon, start: noon, end: noon, source: 'google.records', payload: 'most-accurate' }).text).toBe(text))

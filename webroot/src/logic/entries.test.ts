@@ -3,7 +3,7 @@ import type { Entry } from '../api/types'
 import { entriesOf, factsOf, isRoomy, nameOf, rowsOf } from './entries'
 import type { Part } from './story'
 
-const entry = (kind: string, start: number): Entry => ({ id: `${kind}${start}`, kind, start, sources: ['x'] })
+const entry = (kind: Entry['kind'], start: number): Entry => ({ id: `${kind}${start}`, kind, start, sources: ['x'] })
 const part = (from: number, to: number): Part => ({ kind: 'gap', from, to, zone: 'UTC' })
 
 describe('the entries of a day', () => {

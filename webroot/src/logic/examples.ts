@@ -8,7 +8,7 @@ const way = (from: string, to: string, mode: 'cycle' | 'train' | 'walk', metres:
 })
 const stay = (from: string, to: string, name: string, town: string, hue: number): Part => ({
   kind: 'stay', ...span(from, to),
-  stay: { ...times(from, to), lon: 12.54, lat: 55.97, place: { id: name, name }, town, country_code: 'DK', hue, zone: 'UTC' },
+  stay: { ...times(from, to), lon: 12.54, lat: 55.97, place: { id: name, name }, town, country: 'Denmark', country_code: 'DK', hue, zone: 'UTC' },
 })
 
 /** A made-up part of a day with every kind of row. */

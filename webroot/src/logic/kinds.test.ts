@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import type { Kind } from '../api/types'
 import { kindCounts, kindNames, moveAlbumsToMedia, separateKinds } from './kinds'
 
-const kinds = [{ name: 'places', observations: ['fix', 'stay', 'activity_sample'] }, { name: 'mail', observations: ['message'] }]
+const kinds: Kind[] = [{ name: 'places', observations: ['fix', 'stay', 'activity_sample'] }, { name: 'mail', observations: ['message'] }]
 
 test('observations are counted by what people call them', () => {
   expect(kindCounts(kinds, { fix: 10, activity_sample: 30, stay: 2, odd: 1 })).toEqual([{ name: 'places', count: 12 }, { name: 'mail', count: 0 }])

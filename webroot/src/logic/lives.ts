@@ -39,7 +39,7 @@ const told = { points: 9, why: '', sources: [] }
 
 /** A stay for tests. Times are ISO instants. */
 export const stayOf = (start: string, end: string, name: string, town: string, zone = 'UTC'): Stay =>
-  ({ ...told, start, end, place: { id: name, name }, town, zone, ...(town === 'Rome' ? { lon: 12.5, lat: 41.9 } : { lon: 5, lat: 52 }), country_code: 'NL', hue: 0 })
+  ({ ...told, start, end, place: { id: name, name }, town, zone, ...(town === 'Rome' ? { lon: 12.5, lat: 41.9 } : { lon: 5, lat: 52 }), country: 'Netherlands', country_code: 'NL', hue: 0 })
 
 /** A way for tests, with a position for each number of seconds. */
 export const moveOf = (start: string, end: string, mode: Mode, distance_m: number, path: Move['path'] = [], seconds: number[] = []): Move => ({ ...told, start, end, mode, distance_m, path, seconds })

@@ -4,7 +4,7 @@ import { isoOf } from './format'
 import { byTown, byYear, type Order, usualHours, usualLength, usualWeekday, type Visit } from './places'
 
 const place = (name: string, town: string, visits: number, minutes: number, last: string): Place =>
-  ({ id: name, name, named: true, lon: 5, lat: 52, town, country_code: 'NL', hue: 0, visits, minutes, first: '2015-01-01T00:00:00Z', last })
+  ({ id: name, name, named: true, lon: 5, lat: 52, town, country: 'Netherlands', country_code: 'NL', hue: 0, visits, minutes, first: '2015-01-01T00:00:00Z', last })
 const visit = (start: string, minutes: number): Visit => [Date.parse(start) / 1000, Date.parse(start) / 1000 + minutes * 60]
 
 describe('places', () => {

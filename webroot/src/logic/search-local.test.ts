@@ -8,7 +8,7 @@ import { searchLocally } from './search-local'
 const { overview } = lifeOf('2019-01-01', [[UTRECHT, 20], [ROME, 3], [UTRECHT, 20], [BOLOGNA, 2], [UTRECHT, 20], [COPENHAGEN, 2], [UTRECHT, 20]])
 /** With a day in Sweden during the trip to Copenhagen. */
 const life = new Life({ ...overview, countries: [...overview.countries, { code: 'SE', days: [[66, 1]] }] })
-const place = (name: string, town: string, country_code: string): Place => ({ id: name, name, named: true, lon: 5, lat: 52, town, country_code, hue: 0, visits: 2, minutes: 60, first: '', last: '' })
+const place = (name: string, town: string, country_code: string): Place => ({ id: name, name, named: true, lon: 5, lat: 52, town, country: '', country_code, hue: 0, visits: 2, minutes: 60, first: '', last: '' })
 const PLACES = [place('Forum', 'Rome', 'IT'), place('Rome Café', 'Utrecht', 'NL'), place('Villa d’Este', 'Tivoli', 'IT'), place('Turning Torso', 'Malmö', 'SE'), place('Bel*Air', 'Utrecht', 'NL')]
 const find = (text: string, period?: Period) => searchLocally(life, PLACES, text, period)
 const names = (text: string, period?: Period) => find(text, period).rows.map((row) => `${row.kind}: ${row.title.text}`)

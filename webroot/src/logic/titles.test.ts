@@ -71,7 +71,7 @@ describe('a day is called', () => {
 })
 
 test('a day without a known place is called by its longest workout', () => {
-  const workout = (title: string, distanceMeters: number) => ({ id: title, kind: 'workout', start: 1, title, distanceMeters, sources: ['fit'] })
+  const workout = (title: string, distanceMeters: number) => ({ id: title, kind: 'workout' as const, start: 1, title, distanceMeters, sources: ['fit'] })
   expect(plain(workoutTitle([workout('Running', 5200), workout('Ride', 51_000)]) ?? '')).toBe('Ride, 51 km')
   expect(workoutTitle([{ id: 'm', kind: 'message', start: 1, sources: ['mail'] }])).toBeUndefined()
 })

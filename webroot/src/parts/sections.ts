@@ -1,14 +1,14 @@
-import type { LakeSummary } from '../api/lake'
+import type { Summary } from '../api/types'
 import type { Life } from '../logic/life'
 import type { Page } from '../logic/url'
 
 /** Kinds of records that give the Health page something to show. A phone's battery level alone does not. */
 const HEALTH = /^(steps|sleep|workout|weight|height|distance|floors|measure|respiration|.*heart_rate.*|.*_energy|.*_pressure|body_.*|blood_.*)$/
 
-export const hasChats = (summary: Pick<LakeSummary, 'features'> | undefined): boolean => !!(summary?.features['chat'] || summary?.features['call'])
+export const hasChats = (summary: Pick<Summary, 'features'> | undefined): boolean => !!(summary?.features['chat'] || summary?.features['call'])
 
 /** The sections of the navigation that have data, in order. */
-export function sectionsOf(summary: Pick<LakeSummary, 'features' | 'located'> | undefined, life: Pick<Life, 'trips'> | null | undefined, hasYears = !!life): Page[] {
+export function sectionsOf(summary: Pick<Summary, 'features' | 'located'> | undefined, life: Pick<Life, 'trips'> | null | undefined, hasYears = !!life): Page[] {
   const kinds = Object.entries(summary?.features ?? {}).flatMap(([kind, n]) => (n ? [kind] : []))
   const sections: [Page, boolean][] = [
     ['life', true],

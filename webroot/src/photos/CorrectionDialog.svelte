@@ -37,8 +37,8 @@
   const at = $derived(chosen?.at ?? was)
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, names: true, discs: at ? [{ id: 'photo', at, radius: 7, colour: '--town6', name: '', rank: 0 }] : [] })
   const corrections = $derived<Correction[]>([
-    ...(time && time !== before ? [{ kind: 'retime-photo', photo: photo.id, local_time: time }] : []),
-    ...(chosen ? [{ kind: 'move-photo', photo: photo.id, lon: chosen.at[0], lat: chosen.at[1] }] : []),
+    ...(time && time !== before ? [{ kind: 'retime-photo' as const, photo: photo.id, local_time: time }] : []),
+    ...(chosen ? [{ kind: 'move-photo' as const, photo: photo.id, lon: chosen.at[0], lat: chosen.at[1] }] : []),
   ])
 
   let picked: Chosen | undefined

@@ -119,12 +119,12 @@ class Imports {
   }
 
   /** After the last record is stored, only what is worked out from it changes. */
-  #change({ from, to, generation }: Extract<Frame, { type: 'changed' }>): void {
+  #change({ from, to }: Extract<Frame, { type: 'changed' }>): void {
     if (!from || !to) return
     if (this.#requested) this.#requested.days = joinDays({ from, to }, this.#requested.days)
     const isStored = this.running.every(({ progress: p }) => p && p.records > 0 && p.read >= p.records && p.bytes >= p.totalBytes)
-    // The last progress and the end of a small import can overtake its only change.
-    const isLate = !this.changed && this.recent.some((entry) => !isOver(entry) || generation <= (entry.ledger?.generation ?? 0))
+    // The last progress of a small import can overtake its only change.
+    const isLate = !this.changed && this.recent.some((entry) => !isOver(entry))
     if (!isStored || isLate) this.changed = joinDays({ from, to }, this.changed)
   }
 

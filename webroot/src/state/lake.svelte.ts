@@ -2,7 +2,7 @@ import type { PositionFrame } from '../api/devices'
 import { accountStorage, ApiError, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
-import type { Frame, Session } from '../api/types'
+import type { Frame, Session, Summary } from '../api/types'
 import { ADMINISTRATOR } from '../logic/account-storage'
 import { hereOn, today } from '../logic/format'
 import { Life } from '../logic/life'
@@ -29,7 +29,7 @@ const isSessionOver = (e: unknown): boolean => e instanceof ApiError && (e.statu
 class Lake {
   status = $state<'connecting' | 'signed-out' | 'ready'>('connecting')
   session = $state.raw<Session | undefined>()
-  summary = $state.raw<api.LakeSummary | undefined>()
+  summary = $state.raw<Summary | undefined>()
   /** The life of the person: undefined while it loads, null until their days have been worked out. */
   life = $state.raw<Life | null | undefined>()
   /** The same as `life`, but also there if the only days are those of photos and emails. */
@@ -197,7 +197,6 @@ class Lake {
     if (f.type === 'position') return devices.receive(f)
     imports.receive(f)
     if (f.type === 'changed') generations.observe(f.generation)
-    if (f.type === 'finished') generations.observe(f.ledger.generation)
     if (f.type === 'finished') {
       clearTimeout(this.#refreshTimer)
       this.#refreshTimer = undefined
