@@ -1,8 +1,7 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, patchJson, send } from './http'
 
-export type RuleName =
-  | 'database-down' | 'quorum-lost' | 'disk-filling' | 'backup-overdue' | 'archive-failing' | 'certificate-expiring' | 'device-silent' | 'live-rejects'
-  | 'import-failed' | 'import-stuck' | 'import-rejects' | 'consumer-lagging' | 'replica-lagging' | 'replica-down' | 'shard-unreachable'
+export type RuleName = Schemas['AlertRuleName']
 
 /** The facts of an alert. Which are present depends on its rule; see docs/operating/alerts.md. */
 export interface AlertFacts {
@@ -24,49 +23,11 @@ export interface AlertFacts {
   shard: string
 }
 
-export interface Alert {
-  id: string
-  rule: RuleName
-  severity: 'warning' | 'critical'
-  state: 'firing' | 'dismissed' | 'silenced' | 'resolved'
-  started: string
-  resolved?: string
-  silenced_until?: string
-  parameters: AlertFacts
-}
-
-export interface AlertRule {
-  rule: RuleName
-  enabled: boolean
-  threshold: number
-  unit: 'minutes' | 'hours' | 'days' | 'percent' | 'MB'
-  default: number
-  min: number
-  max: number
-}
-
-export interface Delivery {
-  at: string
-  outcome: 'delivered' | 'partly-delivered' | 'refused' | 'redirected' | 'login-failed' | 'timeout' | 'unreachable' | 'host-unknown' | 'tls-failed'
-  status: number
-}
-
-export interface AlertReceiver {
-  name: 'ntfy' | 'email' | 'webhook'
-  target: string
-  delivered: number
-  dropped: number
-  waiting: number
-  last?: Delivery
-}
-
-export interface AlertOverview {
-  alerts: Alert[]
-  /** False while the database cannot be read. */
-  current: boolean
-  rules: AlertRule[]
-  receivers: AlertReceiver[]
-}
+export type Alert = Schemas['Alert'] & { parameters: AlertFacts }
+export type AlertRule = Schemas['AlertRule']
+export type Delivery = NonNullable<AlertReceiver['last']>
+export type AlertReceiver = Schemas['AlertReceiver']
+export type AlertOverview = Omit<Schemas['AlertOverview'], 'alerts'> & { alerts: Alert[] }
 
 const PATH = '/api/alerts'
 
@@ -81,4 +42,4 @@ export const unmuteAlert = (id: string) => send(`${PATH}/${id}/mute`, { method: 
 
 export const changeRule = (rule: RuleName, change: { enabled?: boolean; threshold?: number }) => patchJson<AlertRule>(`${PATH}/rules/${rule}`, change)
 
-export const testReceiver = async (name: string) => ((await (await send(`${PATH}/receivers/${name}/test`, { method: 'POST' })).json()) as { last: Delivery }).last
+export const testReceiver = async (name: string) => ((await (await send(`${PATH}/receivers/${name}/test`, { method: 'POST' })).json()) as ResponseOf<'/api/alerts/receivers/{name}/test', 'post'>).last
