@@ -13,7 +13,7 @@ const MIB = 1024 * 1024
 const tiles = (over: Partial<Region> = {}): Region => ({
   name: 'tiles', policy: 'cost', level: 'bounded', bytes: 3 * MIB, boundBytes: 32 * MIB, stagedBytes: MIB, answers: 40, ttlSeconds: null, redis: true, warming: true,
   hits: { heap: 70, redis: 6, warmed: 9 }, misses: 15, hitRatio: 0.85, byteHitRatio: 0.8, loads: 15, loadMillisMean: 40, databaseSecondsSpent: 0.6, databaseSecondsSaved: 90,
-  evictions: 0, expired: 0, invalidated: 0, tooLarge: 0, failed: 0, history: [], shadows: [], advice: null, ...over,
+  evictions: 0, expired: 0, invalidated: 0, tooLarge: 0, unread: 0, failed: 0, history: [], shadows: [], advice: null, ...over,
 })
 
 describe('figures', () => {
