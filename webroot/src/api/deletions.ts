@@ -1,26 +1,13 @@
+import type { Schemas } from '../schema'
 import { getJson, postJson } from './http'
 
-/** What happens to uploaded files that contain the deleted positions. */
-export type OriginalsPolicy = 'auto' | 'keep' | 'drop'
-
-export interface AffectedFile {
-  name: string
-  bytes: number
-  contents: Record<string, number>
-  locationOnly: boolean
-  action: 'remove' | 'keep' | 'keep-folder' | 'external'
-}
+export type OriginalsPolicy = Schemas['OriginalsPolicy']
+export type AffectedFile = Deletion['files'][number]
+export type Deletion = Schemas['Deletion']
 
 /** Whether the file is removed although some of its contents were not imported. Documents are stored only as text. */
 export const losesData = (file: AffectedFile): boolean =>
   file.action === 'remove' && ['unread', 'skipped', 'rejected', 'documents'].some((group) => group in file.contents)
-
-/** What a deletion did, or would do. */
-export interface Deletion {
-  removed: Record<string, number>
-  redacted: Record<string, number>
-  files: AffectedFile[]
-}
 
 export type DeletionRequest = { start: string; end: string; zone: string; originals: OriginalsPolicy }
 
