@@ -23,7 +23,7 @@
   /** All about one device: what can be set, its key, what it sent, and the way to forget it. */
   let { device: d }: { device: api.LiveDevice } = $props()
   const s = w.live
-  const UNITS = ['m/s', 'km/h', 'mph', 'kn'].map((unit) => [unit, unit] as const)
+  const UNITS = (['m/s', 'km/h', 'mph', 'kn'] as const).map((unit) => [unit, unit] as const)
   let connecting = $state(false)
   let revoking = $state(false)
   let removing = $state(false)

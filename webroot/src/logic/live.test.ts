@@ -16,7 +16,7 @@ const position = (minutes: number, town = 'Ghent') => ({ time: before(minutes), 
 
 const device = (minutes: number, more: Partial<LiveDevice> = {}): LiveDevice => ({
   id: 'phone', name: 'Phone', app: 'owntracks', feed: 'live.phone', gateway: null, own: true, forwards: false, friends: false, speedUnit: null, mapping: {}, encrypted: false,
-  keyState: 'valid', expires: null, lastMessage: before(minutes), usualSilenceSeconds: null, silent: false, position: position(minutes), battery: null,
+  created: '', keyState: 'valid', expires: null, lastMessage: before(minutes), usualSilenceSeconds: null, silent: false, position: position(minutes), battery: null,
   counts: { read: 10, stored: 9, duplicate: 0, superseded: 0, rejected: 1 }, ...more,
 })
 
