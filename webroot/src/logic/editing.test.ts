@@ -39,7 +39,7 @@ test('coordinates have the latitude first', () => {
 })
 
 test('a note stays on a trip whose days shifted', () => {
-  const note: Note = { id: '', text: 'x', subject: 'trip', first_day: '2020-05-01', last_day: '2020-05-04' }
+  const note: Note = { id: '', made: '', text: 'x', subject: 'trip', first_day: '2020-05-01', last_day: '2020-05-04' }
   expect(isOn(note, { subject: 'trip', first_day: '2020-04-30', last_day: '2020-05-03' }, undefined)).toBe(true)
   expect(isOn(note, { subject: 'trip', first_day: '2020-05-05', last_day: '2020-05-07' }, undefined)).toBe(false)
 })
