@@ -1,15 +1,17 @@
-import type { ExportProgress } from '../logic/exports'
+import type { ResponseOf } from '../schema'
 import { getJson, postJson, send } from './http'
+
+export type ExportProgress = ResponseOf<'/api/export/progress'>['exports'][number]
 
 /** A URL that starts one export without a header, and the ID of its progress. */
 export async function createExportLink(query: string): Promise<{ id: string; url: string }> {
-  const { id, url } = (await (await postJson('/api/export/link', {})).json()) as { id: string; url: string }
+  const { id, url } = (await (await postJson('/api/export/link', {})).json()) as ResponseOf<'/api/export/link', 'post'>
   return { id, url: `${url}&${query}` }
 }
 
 /** The progress of an export, unless it has not started or runs in another process. */
 export const findExport = async (id: string, signal: AbortSignal): Promise<ExportProgress | undefined> =>
-  (await getJson<{ exports: ExportProgress[] }>('/api/export/progress', signal)).exports.find((one) => one.id === id)
+  (await getJson<ResponseOf<'/api/export/progress'>>('/api/export/progress', signal)).exports.find((one) => one.id === id)
 
 /** A small export, in memory. */
 export const loadExport = async (query: string, signal: AbortSignal): Promise<Blob> => (await send(`/api/export?${query}`, { signal })).blob()

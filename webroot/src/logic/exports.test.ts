@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { exportQuery, type ExportProgress, shareDone } from './exports'
+import type { ExportProgress } from '../api/exports'
+import { exportQuery, shareDone } from './exports'
 
 const start: ExportProgress = { id: '', status: 'running', records: 0, totalRecords: 0, files: 0, totalFiles: 0, omittedFiles: 0, bytes: 0, problem: null }
 

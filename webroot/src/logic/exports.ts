@@ -1,3 +1,5 @@
+import type { ExportProgress } from '../api/exports'
+
 /** What can be exported, and in which formats. Except for `everything`, the names are kinds of the API. */
 export const EXPORTS = {
   everything: ['zip'],
@@ -18,18 +20,6 @@ export const isList = (what: Export): boolean => ['places', 'stays', 'moves', 't
 /** The query of an export. */
 export const exportQuery = (what: Export, format: Format, originals: boolean): string =>
   what === 'everything' ? `originals=${originals}` : `kind=${what}&format=${format}`
-
-export interface ExportProgress {
-  id: string
-  status: 'running' | 'done' | 'cancelled' | 'failed'
-  records: number
-  totalRecords: number
-  files: number
-  totalFiles: number
-  omittedFiles: number
-  bytes: number
-  problem: string | null
-}
 
 /** The share that is done, from 0 to 1. Records come first, and originals fill the second half. */
 export function shareDone({ records, totalRecords, files, totalFiles }: ExportProgress): number {

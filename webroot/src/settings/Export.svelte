@@ -1,8 +1,8 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
-  import { createExportLink, findExport, loadExport } from '../api/exports'
+  import { createExportLink, type ExportProgress, findExport, loadExport } from '../api/exports'
   import { errorText } from '../api/http'
-  import { EXPORTS, type Export, type ExportProgress, exportQuery, type Format, isList, shareDone } from '../logic/exports'
+  import { EXPORTS, type Export, exportQuery, type Format, isList, shareDone } from '../logic/exports'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import { download, saveAs } from './saveFile'
