@@ -1,23 +1,11 @@
-import type { Position } from './devices'
+import type { Schemas } from '../schema'
 import { getJson, putJson } from './http'
 
-/** An account that shares its position. `battery` is in percent. */
-export interface Member {
-  account: number
-  name: string
-  self: boolean
-  position: (Position & { ageSeconds: number }) | null
-  battery: number | null
-}
+export type Member = Family['members'][number]
+export type Family = Schemas['Family']
 
 /** Without a `device`, the newest position of the account's own devices is shared. */
-export interface Sharing {
-  sharing: boolean
-  device: string | null
-}
-
-/** `members` is empty unless the caller shares, and then includes the caller. */
-export type Family = Sharing & { members: Member[] }
+export type Sharing = Pick<Family, 'sharing' | 'device'>
 
 const PATH = '/api/family'
 
