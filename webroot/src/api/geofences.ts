@@ -1,61 +1,24 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, patchJson, postJson, send } from './http'
-import type { Bounds } from './types'
 
-/** A closed line of longitudes and latitudes. Longitudes continue beyond ±180 across the antimeridian. */
-export type Ring = [lon: number, lat: number][]
-export type Geometry = { type: 'Polygon'; coordinates: Ring[] } | { type: 'MultiPolygon'; coordinates: Ring[][] }
-
-/** `radius` is in metres. */
-export interface Circle {
-  shape: 'circle'
-  lon: number
-  lat: number
-  radius: number
-}
-
-export type Shape = Circle | { shape: 'polygon'; geometry: Geometry }
-
-/** A device inside a geofence. `since` is null if it was already inside when the geofence was drawn. */
-export interface Occupant {
-  device: string
-  name: string
-  own: boolean
-  since: string | null
-}
-
-export type Geofence = Shape & { id: string; name: string; bbox: Bounds; inside: Occupant[] }
-
-export interface Totals {
-  count: number
-  seconds: number
-}
-
-export interface Visit {
-  start: string
-  end: string
-  seconds: number
-  timeZone: string
-  ongoing: boolean
-}
-
-/** The totals of all visits to a geofence, and one page of the visits, newest first. */
-export interface History extends Totals {
-  first: string | null
-  last: string | null
-  months: (Totals & { month: string })[]
-  visits: Visit[]
-}
+export type Ring = Schemas['Ring']
+export type Geometry = Schemas['PolygonShape']['geometry']
+export type Circle = Schemas['CircleShape']
+export type Geofence = Schemas['Geofence']
+export type History = Schemas['GeofenceVisits']
+export type Shape = Circle | Schemas['PolygonShape']
+export type Totals = Pick<History, 'count' | 'seconds'>
 
 const ALL = '/api/geofences'
 const pathOf = (id: string): string => `${ALL}/${encodeURIComponent(id)}`
 
-export const list = async (): Promise<Geofence[]> => (await getJson<{ geofences: Geofence[] }>(ALL)).geofences
+export const list = async (): Promise<Geofence[]> => (await getJson<ResponseOf<typeof ALL>>(ALL)).geofences
 
 export const download = async (): Promise<Blob> => (await send(`${ALL}?format=geojson`)).blob()
 
 /** Creates geofences from coordinates, a place, GeoJSON or a deleted geofence. Only a FeatureCollection makes more than one. */
 export async function create(body: object): Promise<Geofence[]> {
-  const created = (await (await postJson(ALL, body)).json()) as Geofence | { geofences: Geofence[] }
+  const created = (await (await postJson(ALL, body)).json()) as ResponseOf<typeof ALL, 'post'>
   return 'geofences' in created ? created.geofences : [created]
 }
 

@@ -4,7 +4,7 @@ import { distance } from './geo'
 import { anchorOf, circleAfter, circleThrough, extentOf, geofenceAt, handlesOf, matching, partsOf, requestOfFile, withRing, yearsOf } from './geofences'
 
 const square = (lon: number, lat: number, side: number): Ring => [[lon, lat], [lon + side, lat], [lon + side, lat + side], [lon, lat + side], [lon, lat]]
-const geofence = (name: string, shape: Shape): Geofence => ({ ...shape, id: name, name, bbox: extentOf(partsOf(shape).flat(2)) ?? [0, 0, 0, 0], inside: [] })
+const geofence = (name: string, shape: Shape): Geofence => ({ ...shape, id: name, name, created: '', bbox: extentOf(partsOf(shape).flat(2)) ?? [0, 0, 0, 0], inside: [] })
 const CIRCLE: Circle = { shape: 'circle', lon: 13.4, lat: 52.5, radius: 250 }
 const ISLANDS: Geometry = { type: 'MultiPolygon', coordinates: [[square(178, 0, 4), square(179, 1, 2)], [square(170, 0, 1)]] }
 
