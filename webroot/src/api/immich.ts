@@ -1,13 +1,7 @@
+import type { Schemas } from '../schema'
 import { getJson, send } from './http'
 
-export interface ImmichStatus {
-  state: 'disconnected' | 'syncing' | 'synced' | 'failed' | 'removing'
-  assets: number
-  url?: string
-  synced?: string
-  problem?: string
-  missingPermissions?: ('stack.read' | 'asset.statistics')[]
-}
+export type ImmichStatus = Schemas['ImmichStatus']
 
 const PATH = '/api/immich'
 
