@@ -1,30 +1,11 @@
+import type { ResponseOf, Schemas } from '../schema'
 import type { AffectedFile, OriginalsPolicy } from './deletions'
 import { getJson, postJson } from './http'
 import { viewerZone } from './photos'
 
-export interface RemovedItem {
-  id: string
-  kind: string
-  /** Empty for a deleted item. */
-  title: string
-  time: string | null
-  deleted: boolean
-  conversation: boolean
-  removed: string
-}
-
-export interface Outcome {
-  items: RemovedItem[]
-  /** The imported files that contain the deleted items. */
-  files: AffectedFile[]
-  /** The files of deleted chat messages. Shared ones stay in any case. */
-  attachments: { deleted: number; kept: number; shared: number }
-}
-
-export interface RemovedPage {
-  items: RemovedItem[]
-  total: number
-}
+export type RemovedItem = Schemas['RemovedItem']
+export type RemovedPage = ResponseOf<'/api/items/removed'>
+export type Outcome = Omit<Schemas['ItemOutcome'], 'attachments'> & { attachments: Omit<Schemas['AttachmentOutcome'], 'keptIds'> }
 
 const PER_REQUEST = 100
 
