@@ -3,7 +3,7 @@ import type { AccountMove, MoveStep } from '../api/moves'
 import { groupOpenMoves, listFinishedMoves } from './moves'
 
 const move = (id: number, batch: number, step: MoveStep, finished: string | null = null): AccountMove => ({
-  id, batch, step, finished, account: id, name: null, from: 'main', to: 'eu', url: null, reason: 'rebalance', abortable: false, bytes: 0, copiedBytes: 0, pauseMillis: null, problem: null,
+  id, batch, step, finished, account: id, name: null, from: 'main', to: 'eu', url: null, reason: 'rebalance', abortable: false, bytes: 0, copiedBytes: 0, pauseMillis: null, problem: null, history: {}, created: '',
 })
 
 const MOVES = [
