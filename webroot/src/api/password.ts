@@ -1,13 +1,7 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, postJson, putJson, secret } from './http'
 
-export interface PasswordStatus {
-  /** The name with which the account signs in. */
-  name: string
-  /** Null if the account has no password. */
-  changed: string | null
-  /** Whether a change needs the current password or the access token. */
-  currentNeeded: boolean
-}
+export type PasswordStatus = Schemas['PasswordStatus']
 
 const PATH = '/api/password'
 const SIGN_IN = '/api/session/password'
@@ -15,10 +9,10 @@ const SIGN_IN = '/api/session/password'
 const PATIENCE = 2000
 
 /** Whether any account has a password. False if the lake does not say so soon. */
-export const arePasswordsInUse = (): Promise<boolean> => getJson<{ inUse: boolean }>(SIGN_IN, AbortSignal.timeout(PATIENCE)).then(({ inUse }) => inUse, () => false)
+export const arePasswordsInUse = (): Promise<boolean> => getJson<ResponseOf<typeof SIGN_IN>>(SIGN_IN, AbortSignal.timeout(PATIENCE)).then(({ inUse }) => inUse, () => false)
 
 export async function signInWithPassword(name: string, password: string): Promise<void> {
-  secret.keep(((await (await postJson(SIGN_IN, { name, password })).json()) as { secret: string }).secret)
+  secret.keep(((await (await postJson(SIGN_IN, { name, password })).json()) as ResponseOf<typeof SIGN_IN, 'post'>).secret)
 }
 
 export const passwordStatus = (): Promise<PasswordStatus> => getJson(PATH)
