@@ -1,45 +1,17 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { hereOn, today } from '../logic/format'
 import { getJson, send } from './http'
-import type { Bounds, Entry } from './types'
+import type { Entry } from './types'
 
-/** A photo or video. An entry of the kind `media` is one too, without `day`, `place` and `town`. */
-export interface Photo extends Pick<Entry, 'id' | 'zone' | 'title' | 'at' | 'inferredAt'> {
-  file?: Entry['file'] & { rotated?: boolean }
-  /** UTC milliseconds; missing if it is undated. */
-  start?: number
-  day?: string
-  place?: string
-  town?: string
-  favourite?: boolean
-  /** The IDs of its albums; only if it was requested by its ID. */
-  albums?: string[]
-}
-
-export interface Album {
-  id: string
-  title: string
-  count: number
-  firstDay?: string
-  lastDay?: string
-  cover: Photo
-}
-
-/** What a file records about its camera. `motion`: it is a live or motion photo. */
-export interface MediaDetails {
-  camera?: string
-  lens?: string
-  exposureSeconds?: number
-  fNumber?: number
-  iso?: number
-  focalLength?: number
-  motion: boolean
-}
-
-/** The progress of a video that is being converted. */
-export interface Conversion {
-  queued: boolean
-  seconds: number
-}
+/** A photo or video. An entry of the kind `media` is shown as one too, and may lack a title. */
+export type Photo = Omit<Schemas['Photo'], 'title'> & Pick<Entry, 'title'>
+export type Album = ResponseOf<'/api/photos/albums'>['albums'][number]
+export type MediaDetails = ResponseOf<'/api/media/{id}/details'>
+export type Conversion = ResponseOf<'/api/media/{id}/converted'>
+export type PhotoDays = ResponseOf<'/api/photos/days'>
+export type PhotoCluster = Omit<ResponseOf<'/api/photos/clusters'>['clusters'][number], 'photo'> & { photo: Photo }
+export type MediaAccess = Schemas['MediaFile']
+export type MediaStatus = Schemas['MediaStatus']
 
 /** Which photos are wanted. `from` and `to` are local days, and `to` is not included. */
 export interface PhotoFilter {
@@ -51,47 +23,11 @@ export interface PhotoFilter {
   favourite?: 'true' | undefined
 }
 
-/** The number of photos on each day, newest first. */
-export interface PhotoDays {
-  days: { day: string; count: number }[]
-  undated: number
-  total: number
-}
-
 export interface PageRequest extends PhotoFilter {
   skip?: number
   limit: number
   order?: 'newest' | 'oldest'
   undated?: boolean
-}
-
-export interface PhotoCluster {
-  count: number
-  bbox: Bounds
-  photo: Photo
-}
-
-/** Whether the bytes of a file can be read, and its signed URLs, which expire. */
-export interface MediaAccess {
-  name: string
-  available: boolean
-  code?: string
-  reason?: string
-  where?: string
-  url?: string
-  downloadUrl?: string
-  playbackUrl?: string
-  motionUrl?: string
-  convertedUrl?: string
-  positionRemoved?: boolean
-  previewOnly?: boolean
-}
-
-export interface MediaStatus {
-  locating: boolean | number
-  thumbnailsPending: number
-  copy: { files: number; bytes: number; freeBytes: number; state: 'none' | 'waiting' | 'running' | 'no-space' }
-  tools: { vips: unknown; ffmpeg: unknown }
 }
 
 export type ThumbnailSize = 256 | 1024 | 2048
@@ -103,12 +39,12 @@ function get<T>(path: string, parameters: object, signal?: AbortSignal): Promise
   return getJson<T>(`/api/photos${path}?${new URLSearchParams(given)}`, signal)
 }
 
-export const photoPage = async (request: PageRequest, signal?: AbortSignal): Promise<Photo[]> => (await get<{ photos: Photo[] }>('', request, signal)).photos
+export const photoPage = async (request: PageRequest, signal?: AbortSignal): Promise<Photo[]> => (await get<ResponseOf<'/api/photos'>>('', request, signal)).photos
 export const photoDays = (filter: PhotoFilter, signal?: AbortSignal) => get<PhotoDays>('/days', filter, signal)
-export const photoSample = (filter: PhotoFilter, limit: number, signal?: AbortSignal) => get<{ photos: Photo[]; total: number }>('/sample', { ...filter, limit }, signal)
+export const photoSample = (filter: PhotoFilter, limit: number, signal?: AbortSignal) => get<ResponseOf<'/api/photos/sample'>>('/sample', { ...filter, limit }, signal)
 export const photoClusters = async (filter: PhotoFilter, zoom: number, signal?: AbortSignal): Promise<PhotoCluster[]> =>
-  (await get<{ clusters: PhotoCluster[] }>('/clusters', { ...filter, zoom }, signal)).clusters
-export const photoAlbums = async (signal?: AbortSignal): Promise<Album[]> => (await get<{ albums: Album[] }>('/albums', {}, signal)).albums
+  (await get<ResponseOf<'/api/photos/clusters'>>('/clusters', { ...filter, zoom }, signal)).clusters
+export const photoAlbums = async (signal?: AbortSignal): Promise<Album[]> => (await get<ResponseOf<'/api/photos/albums'>>('/albums', {}, signal)).albums
 /** The photo that an entry, a search result or a file belongs to. */
 export const photoOf = (id: string, signal?: AbortSignal) => get<Photo>(`/${encodeURIComponent(id)}`, {}, signal)
 
