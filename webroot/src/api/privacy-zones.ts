@@ -1,31 +1,13 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, patchJson, postJson, send } from './http'
 
-/** `radius` is in metres. */
-export interface Area {
-  lon: number
-  lat: number
-  radius: number
-}
-
-/** An area that no share link shows. */
-export interface Zone extends Area {
-  id: string
-  /** Empty for a home until it is renamed. */
-  name: string
-  /** Made from a home that the timeline found. It cannot be moved. */
-  home: boolean
-  enabled: boolean
-  /** False while the timeline still finds this home. */
-  removable: boolean
-  /** The larger, shifted circle that is really removed. */
-  hidden_area: Area
-}
-
-export type ZoneChange = Partial<Area & Pick<Zone, 'name' | 'enabled'>>
+export type Area = Zone['hidden_area']
+export type Zone = Schemas['PrivacyZone']
+export type ZoneChange = Schemas['PrivacyZoneFields']
 
 const PATH = '/api/privacy-zones'
 
-export const listZones = async (): Promise<Zone[]> => (await getJson<{ zones: Zone[] }>(PATH)).zones
+export const listZones = async (): Promise<Zone[]> => (await getJson<ResponseOf<typeof PATH>>(PATH)).zones
 
 export const addZone = async (zone: ZoneChange): Promise<Zone> => (await (await postJson(PATH, zone)).json()) as Zone
 
