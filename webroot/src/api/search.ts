@@ -1,10 +1,15 @@
+import type { Schemas } from '../schema'
 import { getJson, send } from './http'
 
-export type SearchMode = 'words' | 'meaning' | 'hybrid'
-export type FilterType = 'time' | 'kind' | 'person' | 'place' | `${'' | 'not-'}${'subject' | 'label' | 'has'}`
-
-/** Part of a text in UTF-16 code units, without its end. */
-export type Span = [start: number, end: number]
+export type SearchMode = Schemas['SearchMode']
+export type FilterType = ParsedFilter['type']
+export type Span = Schemas['Highlights'][number]
+export type Hit = Schemas['SearchResult']
+export type ParsedFilter = SearchResponse['filters'][number]
+export type SearchResponse = Schemas['SearchResults']
+export type SearchRecord = Schemas['SearchRecord']
+/** Only an API key gets the status without its counts. */
+export type SearchStatus = Schemas['SearchStatus'] & { words: { indexed: number }; meaning: { embedded: number } }
 
 /** The parameters of /api/search. */
 export interface SearchRequest {
@@ -22,65 +27,6 @@ export interface SearchRequest {
   limit?: number
   after?: string
   days?: boolean
-}
-
-/** One result. The source `lake` marks a derived place, a trip or the user's own note. */
-export interface Hit {
-  id: string
-  kind: string
-  source: string
-  time: string | null
-  date: string | null
-  title: string
-  snippet: string
-  cancelled?: boolean
-  title_highlights: Span[]
-  highlights: Span[]
-  match: 'words' | 'meaning' | 'both' | 'filter'
-  person?: string
-  town?: string
-  country?: string
-  place_id?: string
-}
-
-/** A filter recognised in the query; `start` and `end` locate its words there. */
-export interface ParsedFilter {
-  type: FilterType
-  value: string
-  start: number
-  end: number
-}
-
-export interface SearchResponse {
-  results: Hit[]
-  next: string | null
-  mode: SearchMode
-  total: number
-  counts: { kinds: Record<string, number>; years: Record<string, number>; days?: string[] }
-  text: string
-  filters: ParsedFilter[]
-  unknown_operators?: string[]
-  corrections: { word: string; suggestion: string }[]
-  notice?: string
-  indexing: boolean
-}
-
-/** The whole text of a result. */
-export interface SearchRecord {
-  id: string
-  kind: string
-  source: string
-  time: string | null
-  title: string
-  text: string
-  people: string[]
-  links: string[]
-}
-
-export interface SearchStatus {
-  pending: number
-  words: { indexed: number; pending: number; problem?: string }
-  meaning: { state: 'on' | 'off' | 'disabled' | 'unavailable'; reason?: string; model: string; languages: string[]; embedded: number; pending: number }
 }
 
 /** Longer query strings are sent as a body, because servers and proxies limit the length of a URL. */
