@@ -1,28 +1,11 @@
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, postJson, send } from './http'
-import type { Correction } from './types'
 
-/** A phone, watch or other device that recorded something. `label` is the name its source gives it, or ''. */
-export interface Device {
-  id: string
-  label: string
-}
+export type Device = Schemas['Devices']['devices'][number]
+export type Carried = Schemas['Carried']['carried'][number]
+export type MadeCorrection = Schemas['Corrections']['corrections'][number]
 
-/** From one UTC day to another, both included, the person had this device with them. */
-export interface Carried {
-  from: string
-  to: string
-  source: string
-  device: string
-}
-
-/** A correction that has not been taken back. */
-export interface MadeCorrection {
-  id: string
-  made: string
-  correction: Correction
-}
-
-export const devices = async (): Promise<Device[]> => (await getJson<{ devices: Device[] }>('/api/devices')).devices
+export const devices = async (): Promise<Device[]> => (await getJson<ResponseOf<'/api/devices'>>('/api/devices')).devices
 
 /** All elements of a list that comes in pages. */
 async function all<T>(name: string): Promise<T[]> {
@@ -41,7 +24,7 @@ export const corrections = () => all<MadeCorrection>('corrections')
 
 /** Name of the source that has the points of a device, or undefined if it has none. */
 export async function sourceOf(device: string): Promise<string | undefined> {
-  const { columns, rows } = await getJson<{ columns: string[]; rows: (string | number | null)[][] }>(`/api/points?limit=1&device=${device}`)
+  const { columns, rows } = await getJson<ResponseOf<'/api/points'>>(`/api/points?limit=1&device=${device}`)
   const source = rows[0]?.[columns.indexOf('source')]
   return typeof source === 'string' ? source : undefined
 }
