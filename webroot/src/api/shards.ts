@@ -1,37 +1,8 @@
+import type { Schemas } from '../schema'
 import { getJson } from './http'
 
-export interface Shard {
-  name: string
-  url: string
-  coordinator: boolean
-  status: 'up' | 'degraded' | 'down' | 'unreachable'
-  problem: string | null
-  version: string | null
-  /** The number of members. */
-  accounts: number | null
-  /** The size of the database. */
-  bytes: number | null
-}
-
-export interface ShardRegion {
-  shard: string
-  countries: string[]
-  area: { type: 'MultiPolygon'; coordinates: [lon: number, lat: number][][][] } | null
-}
-
-/** How the coordinator places new accounts. */
-export type Strategy =
-  | { kind: 'hash'; buckets: Record<string, number> }
-  | { kind: 'range'; ranges: { shard: string; from: number; to: number | null }[] }
-  | { kind: 'region'; regions: ShardRegion[]; fallback: string | null }
-
-export interface ShardStatus {
-  role: 'standalone' | 'coordinator' | 'shard'
-  /** The shard that serves this page. */
-  name: string | null
-  shards: Shard[]
-  /** Only the coordinator has one. */
-  strategy: Strategy | null
-}
+export type ShardRegion = Schemas['ShardRegion']
+export type Strategy = NonNullable<ShardStatus['strategy']>
+export type ShardStatus = Schemas['Shards']
 
 export const shardStatus = (): Promise<ShardStatus> => getJson<ShardStatus>('/api/shards')
