@@ -1,5 +1,4 @@
-import type { SharedPhoto, View } from '../shared/view'
-import type { Address } from './devices'
+import type { ResponseOf, Schemas } from '../schema'
 import { getJson, postJson, send } from './http'
 
 /** Local days, both included. */
@@ -16,43 +15,14 @@ export interface SharedLive {
 
 /** `photos: true` stands for all that may be shared, except the pictures of chats. */
 export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | SharedLive) & { title?: string; expires?: string; password?: string }
-
-export interface Share {
-  id: string
-  kind: View['kind']
-  title: string
-  from: string | null
-  to: string | null
-  device: string | null
-  photos: number
-  /** Only in the list of links. */
-  chat_photos?: number
-  hidden_places: string[]
-  password: boolean
-  created: string
-  expires: string
-  expired: boolean
-  last_used: string | null
-}
-
-/** The only response that holds the URL. `qr` has the rows of its QR code. */
-export type CreatedShare = Share & Address & { qr?: string[] }
-
-/** A place of the shared days. It is also `hidden` if a place nearby is. */
-export interface PlaceChoice {
-  id: string
-  name: string
-  town: string
-  often_slept_at: boolean
-  hidden: boolean
-}
-
-/** What a visitor gets, how many items were removed or shortened, and what the owner decides one by one. */
-export type Preview = View & { withheld: { stays: number; routes: number; photos: number }; choices: { places: PlaceChoice[]; chat_photos: SharedPhoto[] } }
+export type Share = Schemas['Share']
+export type CreatedShare = Schemas['NewShare']
+export type PlaceChoice = Preview['choices']['places'][number]
+export type Preview = Schemas['SharePreview']
 
 const PATH = '/api/shares'
 
-export const listShares = async (): Promise<Share[]> => (await getJson<{ shares: Share[] }>(PATH)).shares
+export const listShares = async (): Promise<Share[]> => (await getJson<ResponseOf<typeof PATH>>(PATH)).shares
 
 export const createShare = async (request: ShareRequest): Promise<CreatedShare> => (await (await postJson(PATH, request)).json()) as CreatedShare
 
