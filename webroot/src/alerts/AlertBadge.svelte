@@ -1,6 +1,6 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { w } from '../words'
   import { alertsIn, overview } from './alerts.svelte'
 

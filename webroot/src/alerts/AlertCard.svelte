@@ -3,7 +3,7 @@
   import OctagonAlert from '@lucide/svelte/icons/octagon-alert'
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { type Alert, muteAlert, type RuleName, unmuteAlert } from '../api/alerts'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import { formatRoute, type Page } from '../logic/url'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type AlertReceiver, type Delivery, testReceiver } from '../api/alerts'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import Section from '../settings/Section.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type AlertRule, changeRule, checkAlerts } from '../api/alerts'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import Switch from '../parts/Switch.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'

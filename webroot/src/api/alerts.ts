@@ -1,28 +1,8 @@
 import type { ResponseOf, Schemas } from '../schema'
+import type { AlertFacts } from '../words/en-alerts'
 import { getJson, patchJson, send } from './http'
 
 export type RuleName = Schemas['AlertRuleName']
-
-/** The facts of an alert. Which are present depends on its rule; see docs/operating/alerts.md. */
-export interface AlertFacts {
-  host: string
-  folder: 'data' | 'database' | 'backup' | 'archive'
-  percent: number
-  free_mb: number
-  hours_left?: number
-  waiting_mb?: number
-  device: string
-  name: string
-  last?: string
-  started: string
-  rejected: number
-  total: number
-  consumer: string
-  standby: string
-  lag_mb: number
-  shard: string
-}
-
 export type Alert = Schemas['Alert'] & { parameters: AlertFacts }
 export type AlertRule = Schemas['AlertRule']
 export type Delivery = NonNullable<AlertReceiver['last']>

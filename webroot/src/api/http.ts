@@ -2,8 +2,8 @@ import { GENERATION, Generations } from './generation'
 import { trackRead } from './open-reads'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
-import { AccountStorage } from '../logic/account-storage'
-import { translateTowns } from '../logic/towns'
+import { AccountStorage } from './account-storage'
+import { translateTowns } from '../words/towns'
 import { w } from '../words'
 
 /** A failed request, with a message for people. `status` is the HTTP status, or 0 if the server could not be reached. */

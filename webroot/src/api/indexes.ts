@@ -9,7 +9,6 @@ export type IndexProgress = Schemas['IndexProgress']
 export type StatementGroup = IndexJob['statements'][number]
 export type IndexJob = Schemas['IndexJob']
 export type IndexOverview = ResponseOf<'/api/indexes'>
-export type Figures = Partial<Record<string, number>>
 
 const JOBS = '/api/indexes/jobs'
 

@@ -1,4 +1,4 @@
-import { translateTowns } from '../logic/towns'
+import { translateTowns } from '../words/towns'
 import type { PositionFrame } from './devices'
 import type { Frame } from './types'
 

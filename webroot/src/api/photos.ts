@@ -1,5 +1,5 @@
 import type { ResponseOf, Schemas } from '../schema'
-import { hereOn, today } from '../logic/format'
+import { hereOn, today } from '../words/format'
 import { getJson, send } from './http'
 import type { Entry } from './types'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Minute } from '../api/cache'
   import { hourChart, hourText, lastHour, percent } from '../logic/cache'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import { w } from '../words'
 
   /** Requests and hits of the last hour, minute by minute. */

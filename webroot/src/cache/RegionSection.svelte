@@ -2,7 +2,7 @@
   import Lightbulb from '@lucide/svelte/icons/lightbulb'
   import type { Region } from '../api/cache'
   import { advisedPolicy, answerOrigins, databaseTime, memory, memoryParts, millis, MIN_REQUESTS, percent, policyName, rankedShadows, regionDescription, regionName, requests } from '../logic/cache'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { cache } from '../state/cache.svelte'
   import { w } from '../words'
   import HourChart from './HourChart.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Warmer } from '../api/cache'
   import { percent, sourceDescription, sourceName } from '../logic/cache'
-  import { count, decimal } from '../logic/format'
+  import { count, decimal } from '../words/format'
   import Switch from '../parts/Switch.svelte'
   import { cache } from '../state/cache.svelte'
   import { w } from '../words'

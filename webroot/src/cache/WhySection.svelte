@@ -3,7 +3,7 @@
   import { explainAnswer, type Explanation } from '../api/cache'
   import { errorText } from '../api/http'
   import { answerPath, eventsByTime, regionName } from '../logic/cache'
-  import { bytes, dateTime, recentTime } from '../logic/format'
+  import { bytes, dateTime, recentTime } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'

@@ -3,7 +3,7 @@
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import type { Attachment } from '../api/chats'
   import { attachmentKind, photoOfAttachment } from '../logic/chats'
-  import { bytes } from '../logic/format'
+  import { bytes } from '../words/format'
   import { aspectOf } from '../logic/photos'
   import Player from '../photos/Player.svelte'
   import Thumbnail from '../photos/Thumbnail.svelte'

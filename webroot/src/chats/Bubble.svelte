@@ -5,7 +5,7 @@
   import { tick } from 'svelte'
   import type { Message } from '../api/chats'
   import { callText, messageClock, messageDay, previewOf, senderName, shortened, statusText } from '../logic/chats'
-  import { count, isoOf } from '../logic/format'
+  import { count, isoOf } from '../words/format'
   import { formatRoute } from '../logic/url'
   import LinkedText from '../mail/LinkedText.svelte'
   import ItemActions from '../parts/ItemActions.svelte'

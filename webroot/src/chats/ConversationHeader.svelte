@@ -4,7 +4,7 @@
   import ArrowUpToLine from '@lucide/svelte/icons/arrow-up-to-line'
   import type { ConversationDetails, Position } from '../api/chats'
   import { conversationName, countsText, messageDay } from '../logic/chats'
-  import { isoOf } from '../logic/format'
+  import { isoOf } from '../words/format'
   import { sourceName } from '../logic/sources'
   import ItemActions from '../parts/ItemActions.svelte'
   import { href } from '../state/router.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Conversation, ConversationDetails } from '../api/chats'
   import { conversationName, countsText, messageDay, needsSender, previewOf, senderName } from '../logic/chats'
-  import { shortDayAndYear } from '../logic/format'
+  import { shortDayAndYear } from '../words/format'
   import { moveBetweenRows } from '../logic/keys'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'

@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte'
   import type * as api from '../api/chats'
   import { continues, conversationName, messageDay, needsSender, photoOfAttachment } from '../logic/chats'
-  import { fullDay, isoOf } from '../logic/format'
+  import { fullDay, isoOf } from '../words/format'
   import { formatRoute, parseRoute, type Route } from '../logic/url'
   import { listOf } from '../photos/lists.svelte'
   import { viewer } from '../photos/viewer.svelte'

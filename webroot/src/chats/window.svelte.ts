@@ -1,7 +1,7 @@
 import * as api from '../api/chats'
 import { ApiError } from '../api/http'
 import { extended, messageDay } from '../logic/chats'
-import { isoOf } from '../logic/format'
+import { isoOf } from '../words/format'
 import { failureText } from '../mail/loaded.svelte'
 import { toasts } from '../state/toasts.svelte'
 import type { Scroller } from './scroller'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Cluster } from '../api/cluster'
-  import { bytes, duration } from '../logic/format'
+  import { bytes, duration } from '../words/format'
   import { w } from '../words'
   import HostTable from './HostTable.svelte'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClusterNode } from '../api/cluster'
-  import { bytes } from '../logic/format'
+  import { bytes } from '../words/format'
   import { w } from '../words'
 
   /** One row per host; on a phone, one block per host. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { abortAllMoves, abortMove, type AccountMove } from '../api/moves'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import { groupOpenMoves, listFinishedMoves } from '../logic/moves'
   import type { Polled } from '../state/polled.svelte'
   import { toasts } from '../state/toasts.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { AccountMove } from '../api/moves'
-  import { bytes, dateTime, decimal } from '../logic/format'
+  import { bytes, dateTime, decimal } from '../words/format'
   import { hasArrived } from '../logic/moves'
   import { w } from '../words'
 

@@ -2,7 +2,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { errorText } from '../api/http'
   import { type MovePlan, type QueuedMoves, readPlan, rebalance } from '../api/moves'
-  import { bytes, count } from '../logic/format'
+  import { bytes, count } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { w } from '../words'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShardStatus } from '../api/shards'
-  import { bytes, count } from '../logic/format'
+  import { bytes, count } from '../words/format'
   import { shardOrigin } from '../logic/shard-link'
   import { w } from '../words'
 

@@ -3,7 +3,7 @@
   import { command } from '../api/command'
   import { listMoves } from '../api/moves'
   import type { ShardStatus, Strategy } from '../api/shards'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import CopyValue from '../parts/CopyValue.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'

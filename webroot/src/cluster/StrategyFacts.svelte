@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Strategy } from '../api/shards'
-  import { percentText } from '../logic/format'
+  import { percentText } from '../words/format'
   import { namedCountries } from '../logic/regions'
   import type { Colour } from '../map/scene'
   import { w } from '../words'

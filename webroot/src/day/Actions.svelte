@@ -13,7 +13,7 @@
   import { untrack } from 'svelte'
   import { corrections, type MadeCorrection } from '../api/settings'
   import type { Correction, Move } from '../api/types'
-  import { clock, count, distanceText, spanText } from '../logic/format'
+  import { clock, count, distanceText, spanText } from '../words/format'
   import { distance, type LonLat } from '../logic/geo'
   import { matches } from '../logic/search'
   import { sourceName } from '../logic/sources'

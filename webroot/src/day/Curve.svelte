@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
 
   interface Props {
     /** Time (UTC milliseconds) and value, in order of time. */

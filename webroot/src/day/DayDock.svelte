@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { DayNumber } from '../logic/format'
+  import type { DayNumber } from '../words/format'
   import { type Life, startOfYear, yearOf } from '../logic/life'
   import { monthAxis, yearColumn } from '../logic/ribbon'
   import LifeRibbon from '../parts/LifeRibbon.svelte'

@@ -2,7 +2,7 @@
   import CalendarIcon from '@lucide/svelte/icons/calendar'
   import { KnownDays } from '../life/days.svelte'
   import { neighbours } from '../life/known-days'
-  import { type DayNumber, isoOf, longDay, today, weekdayName } from '../logic/format'
+  import { type DayNumber, isoOf, longDay, today, weekdayName } from '../words/format'
   import { isTyping } from '../logic/keys'
   import Calendar from '../parts/Calendar.svelte'
   import Pager from '../parts/Pager.svelte'

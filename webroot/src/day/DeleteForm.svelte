@@ -1,6 +1,6 @@
 <script lang="ts">
   import { deletePeriod, losesData, previewDeletion, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
-  import { bytes, clock, count, spanText } from '../logic/format'
+  import { bytes, clock, count, spanText } from '../words/format'
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'

@@ -21,7 +21,7 @@
   import { countsText, messageRoute } from '../logic/chats'
   import { type Family, familyOf, isRoomy, type ListedEntry, nameOf, type Row, rowsOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
-  import { shortDay } from '../logic/format'
+  import { shortDay } from '../words/format'
   import { playText, sessionText } from '../logic/listening'
   import { photosAmong } from '../logic/photos'
   import { sourceName } from '../logic/sources'

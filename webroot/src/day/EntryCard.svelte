@@ -5,7 +5,7 @@
   import { messageRoute } from '../logic/chats'
   import { factsOf, familyOf, nameOf } from '../logic/entries'
   import { entryClock, entryZoneLabel } from '../logic/entry-time'
-  import { dayOf, distanceText, fileName, isoOf, spanText } from '../logic/format'
+  import { dayOf, distanceText, fileName, isoOf, spanText } from '../words/format'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'

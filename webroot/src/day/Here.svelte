@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Position } from '../api/devices'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import { w } from '../words'
 
   /** The last row of today. */

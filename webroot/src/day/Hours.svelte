@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock } from '../logic/format'
-  import { locale } from '../logic/locale'
+  import { clock } from '../words/format'
+  import { locale } from '../words/locale'
   import { box } from '../logic/ribbon'
   import type { Part } from '../logic/story'
   import { offsetOf } from '../logic/zones'

@@ -5,7 +5,7 @@
   import type { Entry } from '../api/types'
   import { type DeviceKind, type Teller, tellerOf } from '../logic/devices'
   import { entriesOf } from '../logic/entries'
-  import { clock, distanceText, spanText } from '../logic/format'
+  import { clock, distanceText, spanText } from '../words/format'
   import { isKnown, metresOf, overhang, type Part } from '../logic/story'
   import { modeName } from '../logic/titles'
   import { offsetOf } from '../logic/zones'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Teller } from '../logic/devices'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import type { Part } from '../logic/story'
   import { w } from '../words'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import { fieldTime, typedInstant } from './typed-time'
 
   interface Props {

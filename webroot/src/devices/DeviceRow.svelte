@@ -6,7 +6,7 @@
   import Server from '@lucide/svelte/icons/server'
   import Smartphone from '@lucide/svelte/icons/smartphone'
   import type { LiveDevice } from '../api/devices'
-  import { percentText } from '../logic/format'
+  import { percentText } from '../words/format'
   import { heardText, isPhoneApp, LOW_BATTERY, troubleOf } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'

@@ -3,7 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
   import * as api from '../api/devices'
   import BalanceBar from '../imports/BalanceBar.svelte'
-  import { clock, dayOf, fullDay } from '../logic/format'
+  import { clock, dayOf, fullDay } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as api from '../api/devices'
-  import { count, percentText, spanText } from '../logic/format'
+  import { count, percentText, spanText } from '../words/format'
   import { ago, appName, troubleOf, when } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'

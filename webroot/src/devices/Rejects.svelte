@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as api from '../api/devices'
-  import { clock, count } from '../logic/format'
+  import { clock, count } from '../words/format'
   import { reasonOf } from '../logic/live'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

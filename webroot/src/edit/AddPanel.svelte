@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import type { Correction } from '../api/types'
   import { instantOf, wallClock } from '../logic/editing'
-  import { locale } from '../logic/locale'
+  import { locale } from '../words/locale'
   import { MODE_CHOICES } from '../logic/story'
   import { modeName } from '../logic/titles'
   import Choice from '../parts/Choice.svelte'

@@ -10,7 +10,7 @@
   import { tick } from 'svelte'
   import * as api from '../api/edits'
   import { anchorOf, isOn } from '../logic/editing'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import type { Outlier } from '../api/edits'
   import { type DayPoint, instantOf, listed, MOST_EXCLUDED, wallClock, withoutPoints } from '../logic/editing'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import Choice from '../parts/Choice.svelte'
   import { correct, replace } from '../state/corrections.svelte'
   import { w } from '../words'

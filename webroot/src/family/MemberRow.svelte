@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Member } from '../api/family'
   import { ageText, isStale } from '../logic/family'
-  import { percentText } from '../logic/format'
+  import { percentText } from '../words/format'
   import { LOW_BATTERY } from '../logic/live'
   import { w } from '../words'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Geofence } from '../api/geofences'
-  import { distanceText } from '../logic/format'
+  import { distanceText } from '../words/format'
   import { partsOf, shapeKey } from '../logic/geofences'
   import { when } from '../logic/live'
   import { devices } from '../state/devices.svelte'

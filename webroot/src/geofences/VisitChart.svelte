@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { History, Totals } from '../api/geofences'
-  import { count, monthNames, spanText } from '../logic/format'
+  import { count, monthNames, spanText } from '../words/format'
   import { yearsOf } from '../logic/geofences'
   import { w } from '../words'
 

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte'
   import * as api from '../api/geofences'
   import { errorText } from '../api/http'
-  import { clock, hereOn, isoOf, longDay, shortDayAndYear, spanText, today } from '../logic/format'
+  import { clock, hereOn, isoOf, longDay, shortDayAndYear, spanText, today } from '../words/format'
   import { dayAt } from '../logic/live'
   import { href } from '../state/router.svelte'
   import { w } from '../words'

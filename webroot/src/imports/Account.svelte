@@ -2,7 +2,7 @@
   import Undo2 from '@lucide/svelte/icons/undo-2'
   import * as api from '../api/lake'
   import type { Ledger, LedgerFile } from '../api/types'
-  import { bytes, dateTime } from '../logic/format'
+  import { bytes, dateTime } from '../words/format'
   import { observationsOf, problemOf } from '../logic/handover'
   import { kindCounts, moveAlbumsToMedia, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'

@@ -2,7 +2,7 @@
   import Check from '@lucide/svelte/icons/check'
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import type { Balance } from '../api/types'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { isBalanced, segments } from '../logic/ledger'
   import { w } from '../words'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
   import { importRows, type ImportRow, partsText } from '../logic/archives'
-  import { date } from '../logic/format'
+  import { date } from '../words/format'
   import { foundText, problemOf } from '../logic/handover'
   import type { FoldedImport } from '../logic/ledger'
   import { imports } from '../state/imports.svelte'

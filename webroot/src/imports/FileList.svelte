@@ -5,7 +5,7 @@
   import Play from '@lucide/svelte/icons/play'
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import X from '@lucide/svelte/icons/x'
-  import { bytes, fileName } from '../logic/format'
+  import { bytes, fileName } from '../words/format'
   import { shownPath } from '../logic/ledger'
   import type { FileState } from '../logic/handover'
   import FilePicker from '../parts/FilePicker.svelte'

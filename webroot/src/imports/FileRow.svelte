@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ImportId, LedgerFile } from '../api/types'
-  import { bytes, count, words } from '../logic/format'
+  import { bytes, count, words } from '../words/format'
   import { foundText, problemOf, sourceName } from '../logic/handover'
   import { byCount, chosenOptions, fewerText, findInnerProblem, noteLanguage, noteText, offersOptions } from '../logic/ledger'
   import { w } from '../words'

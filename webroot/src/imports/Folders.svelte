@@ -1,7 +1,7 @@
 <script lang="ts">
   import * as api from '../api/lake'
   import type { WatchedFolder } from '../api/types'
-  import { recentDay } from '../logic/format'
+  import { recentDay } from '../words/format'
   import { kindNames } from '../logic/kinds'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DayNumber } from '../logic/format'
+  import type { DayNumber } from '../words/format'
   import { type Period, startOfYear, UNKNOWN, yearOf } from '../logic/life'
   import { lineLayout, strokes } from '../logic/ribbon'
   import Ribbon from '../parts/Ribbon.svelte'

@@ -3,7 +3,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { archivesOf, partsText } from '../logic/archives'
-  import { dayOf } from '../logic/format'
+  import { dayOf } from '../words/format'
   import { foundText } from '../logic/handover'
   import { hasAssumption, noteLanguage, noteText } from '../logic/ledger'
   import type { Period } from '../logic/life'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ImportId } from '../api/types'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { type KindCount, kindName } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { kinds } from '../state/kinds.svelte'

@@ -2,7 +2,7 @@
   import WandSparkles from '@lucide/svelte/icons/wand-sparkles'
   import * as api from '../api/lake'
   import type { Rereadable } from '../api/types'
-  import { fileName } from '../logic/format'
+  import { fileName } from '../words/format'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

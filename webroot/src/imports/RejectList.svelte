@@ -1,7 +1,7 @@
 <script lang="ts">
   import * as api from '../api/lake'
   import type { ImportId, LedgerFile, Reject } from '../api/types'
-  import { count, fileName, words } from '../logic/format'
+  import { count, fileName, words } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
   import type { Index, IndexFix } from '../api/indexes'
-  import { bytes, count, percentText } from '../logic/format'
+  import { bytes, count, percentText } from '../words/format'
   import Choice from '../parts/Choice.svelte'
   import { w } from '../words'
   import { actionsFor, arrange, type Order } from './rows'

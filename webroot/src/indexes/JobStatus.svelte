@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { IndexJob, IndexProgress } from '../api/indexes'
-  import { bytes, percentText } from '../logic/format'
+  import { bytes, percentText } from '../words/format'
   import { w } from '../words'
 
   interface Props {

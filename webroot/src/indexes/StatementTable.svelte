@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { StatementGroup } from '../api/indexes'
   import { millis } from '../logic/cache'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { w } from '../words'
 
   /** Where the database spent most time. */

@@ -3,7 +3,7 @@
   import { vitalSeries } from '../api/vitals'
   import RecentChats from '../chats/RecentChats.svelte'
   import ProfileQuestion from '../listening/ProfileQuestion.svelte'
-  import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
+  import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../words/format'
   import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
   import { hasChats } from '../parts/sections'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Series, vitalSeries } from '../api/vitals'
-  import { type DayNumber, hereOn, isoOf, longDay } from '../logic/format'
+  import { type DayNumber, hereOn, isoOf, longDay } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import DayValues from '../vitals/DayValues.svelte'
   import { ofDay } from '../vitals/units'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isoOf } from '../logic/format'
+  import { isoOf } from '../words/format'
   import type { Life, Trip } from '../logic/life'
   import TripRow from '../parts/TripRow.svelte'
   import { href } from '../state/router.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Position } from '../api/devices'
-  import { clock, isoOf } from '../logic/format'
+  import { clock, isoOf } from '../words/format'
   import { ago, dayAt, stayAt } from '../logic/live'
   import { type Part, partsOf } from '../logic/story'
   import { devices } from '../state/devices.svelte'

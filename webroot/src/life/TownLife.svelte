@@ -3,7 +3,7 @@
   import * as api from '../api/lake'
   import type { DiaryDay } from '../api/types'
   import Hours from '../day/Hours.svelte'
-  import { count, type DayNumber, dayOf, distanceText, fullDay, isoOf, shortDay, shortDayAndYear, spanText } from '../logic/format'
+  import { count, type DayNumber, dayOf, distanceText, fullDay, isoOf, shortDay, shortDayAndYear, spanText } from '../words/format'
   import { boundsOf, distance, type LonLat, viewOf } from '../logic/geo'
   import { type Life, yearOf } from '../logic/life'
   import { monthAxis, yearsLayout } from '../logic/ribbon'

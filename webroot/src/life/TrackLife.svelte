@@ -2,7 +2,7 @@
   import Plus from '@lucide/svelte/icons/plus'
   import * as api from '../api/lake'
   import type { DayCount } from '../api/types'
-  import { dayOf, distanceText, longDay } from '../logic/format'
+  import { dayOf, distanceText, longDay } from '../words/format'
   import { including, viewOf } from '../logic/geo'
   import { lonLat } from '../logic/live'
   import { type Track, trackOf } from '../logic/track'

@@ -1,6 +1,6 @@
 import { entryDays } from '../api/lake'
 import { measuredDays } from '../api/vitals'
-import { hereOn, today } from '../logic/format'
+import { hereOn, today } from '../words/format'
 import { lake } from '../state/lake.svelte'
 import { type KnownDay, mergeDays } from './known-days'
 

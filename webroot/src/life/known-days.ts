@@ -1,4 +1,4 @@
-import { type DayNumber, dayOf } from '../logic/format'
+import { type DayNumber, dayOf } from '../words/format'
 
 export interface KnownDay {
   day: DayNumber

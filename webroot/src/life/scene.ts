@@ -1,5 +1,5 @@
 import type { Bounds } from '../api/types'
-import type { DayNumber } from '../logic/format'
+import type { DayNumber } from '../words/format'
 import { boundsOf, distance, type LonLat } from '../logic/geo'
 import { legs, type Life, type Period, type Trip } from '../logic/life'
 import { greatCircle } from '../logic/story'

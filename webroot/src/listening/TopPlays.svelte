@@ -1,6 +1,6 @@
 <script lang="ts">
   import { listening, type TopList } from '../api/listening'
-  import { count, dayOf, hereOn, today } from '../logic/format'
+  import { count, dayOf, hereOn, today } from '../words/format'
   import { type ListeningScope, playsRoute } from '../logic/listening'
   import { formatRoute } from '../logic/url'
   import { Loaded } from '../mail/loaded.svelte'

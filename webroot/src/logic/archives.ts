@@ -1,6 +1,6 @@
 import type { Archive, ImportId, Ledger } from '../api/types'
 import { w } from '../words'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 import { type FoldedImport, importTitle } from './ledger'
 
 /** One row of what was read earlier: an import, or all imports that brought parts of one archive. */

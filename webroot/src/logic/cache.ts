@@ -1,6 +1,6 @@
 import type { AnswerEvent, CacheNode, Explanation, Minute, Region, RegionSettings, Shadow } from '../api/cache'
 import { w } from '../words'
-import { count, decimal, duration, percentText } from './format'
+import { count, decimal, duration, percentText } from '../words/format'
 
 const NBSP = '\u00a0'
 const MIB = 1024 * 1024

@@ -3,7 +3,7 @@ import type { Conversation, Message, MessagePage } from '../api/chats'
 import type { Entry } from '../api/types'
 import { extended, messageClock, messageDay, needsSender, previewOf, shortened } from './chats'
 import { rowsOf, withConversations } from './entries'
-import { isoOf } from './format'
+import { isoOf } from '../words/format'
 
 const message = (id: string, more: Partial<Message> = {}): Message => ({
   id, kind: 'chat', time: '2020-01-01T23:30:00Z', wallClock: true, sender: 'Ada', senderContact: null, direction: 'in', system: false, text: '', at: null, locationDeleted: false, call: null, seconds: null,

@@ -1,7 +1,7 @@
 import type { Attachment, Conversation, Message, MessagePage } from '../api/chats'
 import type { Photo } from '../api/photos'
 import { w } from '../words'
-import { clock, dayOf, type DayNumber, duration, today, words } from './format'
+import { clock, dayOf, type DayNumber, duration, today, words } from '../words/format'
 import type { Route } from './url'
 
 /** The route that opens an entry or a search result in its conversation. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Correction, Place } from '../api/types'
 import { tell } from './corrections'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 
 const cafe: Place = { id: 'a', name: 'Café Jules', named: true, lon: 5.12, lat: 52.09, town: 'Utrecht', country: 'Netherlands', country_code: 'NL', hue: 1, visits: 3, minutes: 60, first: '', last: '' }
 const say = (c: Correction) => tell(c, [{ ...cafe, id: 'b', name: 'Elsewhere', lon: 6 }, cafe], (id) => `Phone ${id}`)

@@ -1,6 +1,6 @@
 import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
-import { clock, type DayNumber, dayOf } from './format'
+import { clock, type DayNumber, dayOf } from '../words/format'
 import { distance } from './geo'
 import { sourceName } from './sources'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { entryClock, entryZoneLabel } from './entry-time'
-import { clock } from './format'
+import { clock } from '../words/format'
 
 const start = Date.parse('2016-11-14T14:25:41Z')
 const shown = (time: string) => clock(`2016-11-14T${time}:00Z`, 'UTC')

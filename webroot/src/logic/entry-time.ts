@@ -1,4 +1,4 @@
-import { clock, type DayNumber } from './format'
+import { clock, type DayNumber } from '../words/format'
 import { offsetOf } from './zones'
 
 /** An entry's start, and the zone it happened in if that is known: an IANA name, or an offset such as `+05:30`. */

@@ -1,6 +1,6 @@
 import { w } from '../words'
 import { FRESH } from './live'
-import { locale } from './locale'
+import { locale } from '../words/locale'
 
 const UNITS = [['day', 86_400], ['hour', 3600], ['minute', 60]] as const
 

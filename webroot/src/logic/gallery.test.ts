@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PhotoCluster } from '../api/photos'
-import { isoOf } from './format'
+import { isoOf } from '../words/format'
 import { dayRuns, requestsFor } from './gallery'
 import { BLOCK, boxOf, HEADING, layoutOf, lineAt, neighbour } from './gallery-layout'
 import { aspectOf, clockValue, exposureParts, markersOf, playTime, uniqueName, visibleBounds } from './photos'

@@ -1,5 +1,5 @@
 import type { PageRequest, PhotoDays } from '../api/photos'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 
 /** Consecutive photos of a list: those of a day or a month, or the undated ones, whose key is empty. */
 export interface Run {

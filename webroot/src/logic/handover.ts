@@ -1,7 +1,7 @@
 import { countsOf } from './entries'
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
-import { fileName } from './format'
+import { fileName } from '../words/format'
 import { kindName } from './kinds'
 import { findInnerProblem, hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'

@@ -1,6 +1,6 @@
 import type { Kind } from '../api/types'
 import { w } from '../words'
-import { locale } from './locale'
+import { locale } from '../words/locale'
 
 /** How much there is of one kind of data. */
 export interface KindCount {

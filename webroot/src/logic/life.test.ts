@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import { addYears, legs, Life, memorable, sameDate, UNKNOWN } from './life'
 import { BOLOGNA, GHENT, lifeOf, ROME, UTRECHT } from './lives'
 

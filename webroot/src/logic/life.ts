@@ -1,5 +1,5 @@
 import type { Overview, Town } from '../api/types'
-import { type DayNumber, dayOf, isoOf, today } from './format'
+import { type DayNumber, dayOf, isoOf, today } from '../words/format'
 
 /** No town: nobody knows where the person slept. */
 export const UNKNOWN = -1

@@ -2,7 +2,7 @@ import type { Played, TopList } from '../api/listening'
 import type { SearchResponse } from '../api/search'
 import type { Entry } from '../api/types'
 import { w } from '../words'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import type { Route, SearchOptions } from './url'
 
 /** Some days (`to` is exclusive), a place where the user was, or both. */

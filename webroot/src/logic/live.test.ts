@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LiveDevice } from '../api/devices'
 import type { Day } from '../api/types'
-import { isoOf } from './format'
+import { isoOf } from '../words/format'
 import { areAlike, offsetIn } from './geo'
 import { sourceName } from './handover'
 import { connectedText, dayAt, freeName, headlineOf, heardText, located, moved, openWayOf, qrPath, stayAt, troubleOf, withOpenWay } from './live'

@@ -1,5 +1,5 @@
 import type { DiaryDay, Mode, Move, Overview, Stay, Town } from '../api/types'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import { Life, UNKNOWN } from './life'
 import { GAP } from './story'
 

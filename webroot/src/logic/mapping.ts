@@ -1,6 +1,6 @@
 import type { Preview } from '../api/devices'
 import { w } from '../words'
-import { dateTime, decimal, words } from './format'
+import { dateTime, decimal, words } from '../words/format'
 
 /** Of a value in a list of choices, in characters. */
 const LONGEST = 32

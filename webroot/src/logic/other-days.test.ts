@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Overview, Year } from '../api/types'
 import { routeOfTown } from '../life/scene'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 import { Life, sameDate } from './life'
 import { dayAt, draw, runs, yearsLayout } from './ribbon'
 import { townId } from './titles'

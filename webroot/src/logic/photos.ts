@@ -2,7 +2,7 @@ import type { MediaAccess, MediaDetails, Photo, PhotoCluster, PhotoFilter } from
 import type { Bounds, Entry } from '../api/types'
 import { w } from '../words'
 import { entryClock, entryDay, localOffset } from './entry-time'
-import { dayOf, type DayNumber, decimal, longDay, monthYear } from './format'
+import { dayOf, type DayNumber, decimal, longDay, monthYear } from '../words/format'
 import { type LonLat, offsetIn, toLonLat, toWorld, worldSize } from './geo'
 import { formatRoute, type View } from './url'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Place } from '../api/types'
-import { isoOf } from './format'
+import { isoOf } from '../words/format'
 import { byTown, byYear, type Order, usualHours, usualLength, usualWeekday, type Visit } from './places'
 
 const place = (name: string, town: string, visits: number, minutes: number, last: string): Place =>

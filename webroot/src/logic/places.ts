@@ -1,5 +1,5 @@
 import type { Place } from '../api/types'
-import type { DayNumber } from './format'
+import type { DayNumber } from '../words/format'
 import { yearOf } from './life'
 import { offsetOf } from './zones'
 

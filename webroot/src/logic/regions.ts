@@ -1,7 +1,7 @@
 import type { ShardRegion } from '../api/shards'
 import capitals from './capitals.json'
 import { boundsOf, type LonLat, toWorld, viewOf } from './geo'
-import { locale } from './locale'
+import { locale } from '../words/locale'
 import { country } from './titles'
 import type { View } from './url'
 

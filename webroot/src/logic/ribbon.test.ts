@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 import { UNKNOWN } from './life'
 import { BOLOGNA, GHENT, lifeOf, ROME, UTRECHT } from './lives'
 import { dayAt, draw, type Layout, lineLayout, monthsLayout, outline, runs, strokes, weekColumn, yearColumn, yearsLayout } from './ribbon'

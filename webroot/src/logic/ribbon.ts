@@ -1,4 +1,4 @@
-import { type DayNumber, monthNames } from './format'
+import { type DayNumber, monthNames } from '../words/format'
 import { type Life, monthOf, shownYears, startOfYear, UNKNOWN, yearOf } from './life'
 
 /**

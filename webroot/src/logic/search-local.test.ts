@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Place } from '../api/types'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import { Life, type Period } from './life'
 import { BOLOGNA, COPENHAGEN, lifeOf, ROME, UTRECHT } from './lives'
 import { searchLocally } from './search-local'

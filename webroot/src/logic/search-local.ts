@@ -1,6 +1,6 @@
 import type { Place } from '../api/types'
 import { w } from '../words'
-import { type DayNumber, fullDay, isoOf, longDay, monthYear } from './format'
+import { type DayNumber, fullDay, isoOf, longDay, monthYear } from '../words/format'
 import { emphasise, unmarked } from './highlight'
 import { type Life, type Period, type Trip, yearOf } from './life'
 import { byTown } from './places'

@@ -1,6 +1,6 @@
 import type { FilterType, ParsedFilter, SearchRequest } from '../api/search'
 import { w } from '../words'
-import { dayOf, dayRange, isoOf, longDay, monthYear } from './format'
+import { dayOf, dayRange, isoOf, longDay, monthYear } from '../words/format'
 import { type Period, yearOf } from './life'
 import { plain } from './search'
 import { withOptions, withText } from './search-route'

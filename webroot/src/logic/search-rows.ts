@@ -2,10 +2,10 @@ import type { Hit } from '../api/search'
 import { w } from '../words'
 import { messageRoute } from './chats'
 import { isEntryKind, nameOf } from './entries'
-import { dayOf, longDay, words } from './format'
+import { dayOf, longDay, words } from '../words/format'
 import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
 import type { Life } from './life'
-import { townName } from './towns'
+import { townName } from '../words/towns'
 import type { Route } from './url'
 
 /** One line of the results. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import { dayAtShare, marksByYear } from './search-when'
 
 test('a day counts once and keeps the colour of its night; years between results stay', () => {

@@ -1,4 +1,4 @@
-import { type DayNumber, dayOf } from './format'
+import { type DayNumber, dayOf } from '../words/format'
 import { type Period, startOfYear, yearOf } from './life'
 import { yearColumn } from './ribbon'
 import type { LocalResults } from './search-local'

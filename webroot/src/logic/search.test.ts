@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { speak } from '../words'
-import { dayOf, isoOf } from './format'
-import { localeOf, setLocale } from './locale'
+import { dayOf, isoOf } from '../words/format'
+import { localeOf, setLocale } from '../words/locale'
 import { daysOf, highlight, matches } from './search'
 
 vi.stubGlobal('document', { documentElement: {} })

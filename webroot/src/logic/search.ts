@@ -1,5 +1,5 @@
 import { w } from '../words'
-import { type DayNumber, isMonthFirst, longMonthNames, today } from './format'
+import { type DayNumber, isMonthFirst, longMonthNames, today } from '../words/format'
 import type { Highlighted } from './highlight'
 import { startOfYear } from './life'
 

@@ -1,5 +1,5 @@
 import { w } from '../words'
-import { words } from './format'
+import { words } from '../words/format'
 
 /** Sources that are called the same in all languages. */
 const BRANDS: Record<string, string> = {

@@ -1,6 +1,6 @@
 import type { Archive, Ledger } from '../api/types'
 import { w } from '../words'
-import { fileName } from './format'
+import { fileName } from '../words/format'
 import { type FileState, foundText } from './handover'
 
 /** What a card says: a quiet line with its sign, the title, and a sentence. */

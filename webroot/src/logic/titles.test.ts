@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { DiaryDay } from '../api/types'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 import { UNKNOWN } from './life'
 import { BOLOGNA, COPENHAGEN, diaryOf, GHENT, lifeOf, moveOf, NAPLES, ROME, SEA, stayOf, UTRECHT } from './lives'
 import { type Part, partsOf } from './story'

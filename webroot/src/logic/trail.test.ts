@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dayOf, isoOf } from './format'
+import { dayOf, isoOf } from '../words/format'
 import { UNKNOWN } from './life'
 import { BOLOGNA, diaryOf, lifeOf, moveOf, ROME, stayOf, UTRECHT } from './lives'
 import { partsOf } from './story'

@@ -1,5 +1,5 @@
 import type { DiaryDay, Mode, Move } from '../api/types'
-import { type DayNumber, dayOf } from './format'
+import { type DayNumber, dayOf } from '../words/format'
 import { type Life, type Trip, UNKNOWN } from './life'
 import { metresOf, type Part, partsOf } from './story'
 

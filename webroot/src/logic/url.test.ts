@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest'
-import { codeIn, formatRoute, parseRoute, type Route } from './url'
+import { describe, expect, expectTypeOf, test } from 'vitest'
+import type { Words } from '../words'
+import { codeIn, formatRoute, type Page, parseRoute, type Route } from './url'
 
 describe('a link contains the whole state', () => {
   const routes: Route[] = [
@@ -35,4 +36,8 @@ test('a code is found in a printed link and nowhere else', () => {
   expect(codeIn('#code=abc-DEF_1')).toBe('abc-DEF_1')
   expect(codeIn('#/map?code=abc')).toBeUndefined()
   expect(codeIn('#/map@13,52,4')).toBeUndefined()
+})
+
+test('exactly the pages have names', () => {
+  expectTypeOf<keyof Words['pages']>().toEqualTypeOf<Page>()
 })

@@ -1,6 +1,6 @@
 import type { BestDay, Mode, Year } from '../api/types'
 import { w } from '../words'
-import { dayOf } from './format'
+import { dayOf } from '../words/format'
 import { type Life, type Period, startOfYear, type Trip, UNKNOWN } from './life'
 import { country, townsOf } from './titles'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { formatRoute } from '../logic/url'
   import { w } from '../words'
   import type { LabelGroup } from './labels'

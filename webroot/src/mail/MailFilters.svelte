@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as api from '../api/mail'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'

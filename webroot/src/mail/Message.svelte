@@ -3,7 +3,7 @@
   import ChevronUp from '@lucide/svelte/icons/chevron-up'
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import type { Email, Mailbox } from '../api/mail'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import MessageBody from './MessageBody.svelte'

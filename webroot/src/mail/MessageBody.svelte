@@ -3,7 +3,7 @@
   import Info from '@lucide/svelte/icons/info'
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import * as api from '../api/mail'
-  import { bytes, isoOf, today } from '../logic/format'
+  import { bytes, isoOf, today } from '../words/format'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
   import { saveAs } from '../settings/saveFile'

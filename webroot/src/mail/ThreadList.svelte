@@ -1,7 +1,7 @@
 <script lang="ts">
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import type { ThreadRow } from '../api/mail'
-  import { count, recentDay } from '../logic/format'
+  import { count, recentDay } from '../words/format'
   import { moveBetweenRows } from '../logic/keys'
   import { formatRoute, type Route } from '../logic/url'
   import { w } from '../words'

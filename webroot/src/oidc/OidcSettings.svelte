@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { identities, type Identity, providerName, unlinkIdentity } from '../api/oidc'
-  import { clock, recentDay } from '../logic/format'
+  import { clock, recentDay } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import Section from '../settings/Section.svelte'
   import { lake } from '../state/lake.svelte'

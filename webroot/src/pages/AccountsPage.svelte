@@ -2,7 +2,7 @@
   import { type Account, addMember, deleteMember, type Home, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
   import { ApiError, errorText } from '../api/http'
   import { shardStatus } from '../api/shards'
-  import { clock, recentDay } from '../logic/format'
+  import { clock, recentDay } from '../words/format'
   import { invitationLink } from '../logic/invitation-link'
   import { shardOrigin } from '../logic/shard-link'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'

@@ -4,7 +4,7 @@
   import Receivers from '../alerts/Receivers.svelte'
   import RuleRow from '../alerts/RuleRow.svelte'
   import { type Alert, type AlertRule, checkAlerts } from '../api/alerts'
-  import { clock, dateTime } from '../logic/format'
+  import { clock, dateTime } from '../words/format'
   import Rich from '../parts/Rich.svelte'
   import Section from '../settings/Section.svelte'
   import { w } from '../words'

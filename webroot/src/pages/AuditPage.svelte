@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import { AUDIT_CATEGORIES, type AuditCategory, type AuditEntries, type AuditEntry, listAuditEntries } from '../api/audit'
   import { errorText } from '../api/http'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import Rich from '../parts/Rich.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

@@ -5,7 +5,7 @@
   import WarmingSection from '../cache/WarmingSection.svelte'
   import WhySection from '../cache/WhySection.svelte'
   import { requests } from '../logic/cache'
-  import { clock, dateTime } from '../logic/format'
+  import { clock, dateTime } from '../words/format'
   import StatusText from '../parts/StatusText.svelte'
   import { cache } from '../state/cache.svelte'
   import { imports } from '../state/imports.svelte'

@@ -5,7 +5,7 @@
   import { shardStatus } from '../api/shards'
   import ClusterFacts from '../cluster/ClusterFacts.svelte'
   import ShardsSection from '../cluster/ShardsSection.svelte'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
   import { Polled } from '../state/polled.svelte'

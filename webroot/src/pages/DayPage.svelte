@@ -23,7 +23,7 @@
   import ProfileQuestion from '../listening/ProfileQuestion.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
   import { entriesOf, withConversations } from '../logic/entries'
-  import { type DayNumber, dayOf, fullDay, isoOf } from '../logic/format'
+  import { type DayNumber, dayOf, fullDay, isoOf } from '../words/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { dayAt, lastKnown, lonLat, type OpenWay, openWayOf, stayAt, withOpenWay } from '../logic/live'
   import { photosAmong, whereOf } from '../logic/photos'

@@ -4,7 +4,7 @@
   import IndexTable from '../indexes/IndexTable.svelte'
   import JobStatus from '../indexes/JobStatus.svelte'
   import StatementTable from '../indexes/StatementTable.svelte'
-  import { bytes, clock, date } from '../logic/format'
+  import { bytes, clock, date } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import Rich from '../parts/Rich.svelte'
   import { IndexesState } from '../state/indexes.svelte'

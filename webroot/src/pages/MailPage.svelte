@@ -1,7 +1,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
   import * as api from '../api/mail'
-  import { dayOf, hereOn } from '../logic/format'
+  import { dayOf, hereOn } from '../words/format'
   import { formatRoute } from '../logic/url'
   import LabelList from '../mail/LabelList.svelte'
   import { groupLabels } from '../mail/labels'

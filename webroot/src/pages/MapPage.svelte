@@ -10,7 +10,7 @@
   import Waypoints from '@lucide/svelte/icons/waypoints'
   import { untrack } from 'svelte'
   import { extentOf, routeOfTown, townDiscs, worldOf } from '../life/scene'
-  import { dayOf, dayRange, isoOf } from '../logic/format'
+  import { dayOf, dayRange, isoOf } from '../words/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { type Period, startOfYear, yearOf } from '../logic/life'
   import { lonLat } from '../logic/live'

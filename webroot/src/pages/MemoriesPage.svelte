@@ -1,6 +1,6 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
-  import { dayMonth, isoOf, today } from '../logic/format'
+  import { dayMonth, isoOf, today } from '../words/format'
   import { sameDate, UNKNOWN } from '../logic/life'
   import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import { ApiError, errorText } from '../api/http'
   import { photoAlbums, photoDays, type PhotoFilter } from '../api/photos'
-  import { dayOf, dayRange } from '../logic/format'
+  import { dayOf, dayRange } from '../words/format'
   import { galleryHref } from '../logic/photos'
   import Albums from '../photos/Albums.svelte'
   import Grid from '../photos/Grid.svelte'

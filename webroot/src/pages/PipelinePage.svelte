@@ -2,7 +2,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { untrack } from 'svelte'
   import { pipelineStatus, type Pipeline, type PipelinePeriod, type StageName } from '../api/pipeline'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import Choice from '../parts/Choice.svelte'
   import Rich from '../parts/Rich.svelte'
   import { activity, METRICS, type Metric } from '../pipeline/figures'

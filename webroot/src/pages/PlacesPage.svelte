@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Place } from '../api/types'
   import { extentOf } from '../life/scene'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { byTown, type Order, type TownPlaces } from '../logic/places'
   import { townId } from '../logic/titles'
-  import { translateTownId } from '../logic/towns'
+  import { translateTownId } from '../words/towns'
   import Loading from '../map/Loading.svelte'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'

@@ -4,7 +4,7 @@
   import { command } from '../api/command'
   import * as api from '../api/lake'
   import type { Browser } from '../api/types'
-  import { recentDay } from '../logic/format'
+  import { recentDay } from '../words/format'
   import Rich from '../parts/Rich.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

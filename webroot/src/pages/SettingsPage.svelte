@@ -3,7 +3,7 @@
   import { type Carried, carried, corrections, type Device, devices, type MadeCorrection } from '../api/settings'
   import type { Browser } from '../api/types'
   import KindRows from '../imports/KindRows.svelte'
-  import { clock, count, longDay, recentDay } from '../logic/format'
+  import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
   import { kindCounts, moveAlbumsToMedia } from '../logic/kinds'
   import { yearOf } from '../logic/life'

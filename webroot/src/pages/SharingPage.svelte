@@ -3,7 +3,7 @@
   import { listZones } from '../api/privacy-zones'
   import { listShares, previewShare, revokeShare, type Share } from '../api/shares'
   import Trouble from '../devices/Trouble.svelte'
-  import { distanceText, isoOf, today } from '../logic/format'
+  import { distanceText, isoOf, today } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { shareDialog } from '../sharing/dialog.svelte'
   import { sharingError } from '../sharing/errors'

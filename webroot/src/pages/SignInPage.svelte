@@ -5,7 +5,7 @@
   import { ApiError, errorText, generations } from '../api/http'
   import * as api from '../api/lake'
   import { arePasswordsInUse, signInWithPassword } from '../api/password'
-  import { hereOn, today } from '../logic/format'
+  import { hereOn, today } from '../words/format'
   import { Life } from '../logic/life'
   import { yearsLayout } from '../logic/ribbon'
   import OidcSignIn from '../oidc/OidcSignIn.svelte'

@@ -2,7 +2,7 @@
   import type { Overview } from '../api/types'
   import FileList from '../imports/FileList.svelte'
   import { journeys, townDiscs, worldOf } from '../life/scene'
-  import { type DayNumber, dayOf } from '../logic/format'
+  import { type DayNumber, dayOf } from '../words/format'
   import { viewOf } from '../logic/geo'
   import { Life, startOfYear, yearOf } from '../logic/life'
   import { box, monthAxis, strokes, yearsLayout } from '../logic/ribbon'

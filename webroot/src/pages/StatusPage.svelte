@@ -3,7 +3,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { rebuild } from '../api/settings'
   import { memory, millis, percent, regionName, shortDuration } from '../logic/cache'
-  import { clock, count, duration, recentDay, words } from '../logic/format'
+  import { clock, count, duration, recentDay, words } from '../words/format'
   import { importTitle } from '../logic/ledger'
   import { stages } from '../logic/metrics'
   import Rich from '../parts/Rich.svelte'

@@ -2,7 +2,7 @@
   import { errorText } from '../api/http'
   import { trace, traces } from '../api/traces'
   import { millis } from '../logic/cache'
-  import { clock, recentTime } from '../logic/format'
+  import { clock, recentTime } from '../words/format'
   import { Polled } from '../state/polled.svelte'
   import { router } from '../state/router.svelte'
   import TraceList from '../traces/TraceList.svelte'

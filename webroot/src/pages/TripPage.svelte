@@ -5,7 +5,7 @@
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
   import Notes from '../edit/Notes.svelte'
   import TopPlays from '../listening/TopPlays.svelte'
-  import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../logic/format'
+  import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../words/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { galleryHref } from '../logic/photos'
   import { dayTopic, modeName, tripTitle } from '../logic/titles'

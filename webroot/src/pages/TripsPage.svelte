@@ -1,6 +1,6 @@
 <script lang="ts">
   import { journeys, townDiscs } from '../life/scene'
-  import { isoOf } from '../logic/format'
+  import { isoOf } from '../words/format'
   import { boundsOf, distance, type LonLat, viewOf } from '../logic/geo'
   import { legs, type Life, type Trip, yearOf } from '../logic/life'
   import MapView from '../map/MapView.svelte'

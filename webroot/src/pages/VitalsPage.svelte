@@ -1,7 +1,7 @@
 <script lang="ts">
   import { SvelteMap } from 'svelte/reactivity'
   import { type VitalKind, vitalKinds } from '../api/vitals'
-  import { dayOf, hereOn, isoOf, today } from '../logic/format'
+  import { dayOf, hereOn, isoOf, today } from '../words/format'
   import { formatRoute } from '../logic/url'
   import Choice from '../parts/Choice.svelte'
   import Pager from '../parts/Pager.svelte'

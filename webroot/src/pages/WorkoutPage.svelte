@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ApiError, errorText } from '../api/http'
   import { type Curve, workout as loadWorkout, type Workout } from '../api/vitals'
-  import { clock, count, dayOf, decimal, fullDay, hereOn, today } from '../logic/format'
+  import { clock, count, dayOf, decimal, fullDay, hereOn, today } from '../words/format'
   import { boundsOf, type LonLat, unbroken, viewOf } from '../logic/geo'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'

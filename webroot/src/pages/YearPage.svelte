@@ -1,9 +1,9 @@
 <script lang="ts">
   import { journeys } from '../life/scene'
   import TopPlays from '../listening/TopPlays.svelte'
-  import { count, dayMonth, distanceText, isoOf, monthNames, weekdayLetters } from '../logic/format'
+  import { count, dayMonth, distanceText, isoOf, monthNames, weekdayLetters } from '../words/format'
   import { startOfYear } from '../logic/life'
-  import { locale } from '../logic/locale'
+  import { locale } from '../words/locale'
   import { monthsLayout } from '../logic/ribbon'
   import { country } from '../logic/titles'
   import { bestDays, distances, periodOf, totalMetres, townsIn, weekendsAway, yearSentence } from '../logic/year'

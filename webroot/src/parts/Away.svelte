@@ -1,7 +1,7 @@
 <script lang="ts">
   import Signpost from '@lucide/svelte/icons/signpost'
   import WifiOff from '@lucide/svelte/icons/wifi-off'
-  import { clock } from '../logic/format'
+  import { clock } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { relocation } from '../state/relocation.svelte'
   import { w } from '../words'

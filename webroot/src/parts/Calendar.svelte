@@ -2,9 +2,9 @@
   import ChevronLeft from '@lucide/svelte/icons/chevron-left'
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
   import { untrack } from 'svelte'
-  import { type DayNumber, fullDay, monthYear, weekdayLetters } from '../logic/format'
+  import { type DayNumber, fullDay, monthYear, weekdayLetters } from '../words/format'
   import { type Life, yearOf } from '../logic/life'
-  import { locale } from '../logic/locale'
+  import { locale } from '../words/locale'
   import { weekColumn } from '../logic/ribbon'
   import { w } from '../words'
 

@@ -2,7 +2,7 @@
   import { losesData } from '../api/deletions'
   import { errorText } from '../api/http'
   import { deleteItems, type Outcome } from '../api/items'
-  import { bytes, fileName } from '../logic/format'
+  import { bytes, fileName } from '../words/format'
   import { changeItems } from '../state/removal'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { type DayNumber, fullDay } from '../logic/format'
+  import { type DayNumber, fullDay } from '../words/format'
   import { addYears, type Life, type Period } from '../logic/life'
   import { dayAt, type Layout, outline } from '../logic/ribbon'
   import { w } from '../words'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DayNumber } from '../logic/format'
+  import type { DayNumber } from '../words/format'
   import type { Life } from '../logic/life'
   import { draw, type Layout, runs } from '../logic/ribbon'
 

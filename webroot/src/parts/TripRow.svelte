@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shortDay, shortDayAndYear } from '../logic/format'
+  import { shortDay, shortDayAndYear } from '../words/format'
   import type { Life, Trip } from '../logic/life'
   import { tripTitle } from '../logic/titles'
   import { w } from '../words'

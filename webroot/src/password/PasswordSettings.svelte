@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import { type PasswordStatus, passwordStatus } from '../api/password'
-  import { recentDay } from '../logic/format'
+  import { recentDay } from '../words/format'
   import Section from '../settings/Section.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'

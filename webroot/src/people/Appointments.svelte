@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Appointment } from '../api/mail'
-  import { clock, dayOf, longDay, isoOf, today } from '../logic/format'
+  import { clock, dayOf, longDay, isoOf, today } from '../words/format'
   import { formatRoute } from '../logic/url'
   import { w } from '../words'
 

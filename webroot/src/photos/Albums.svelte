@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Album } from '../api/photos'
-  import { dayOf, dayRange } from '../logic/format'
+  import { dayOf, dayRange } from '../words/format'
   import { galleryHref } from '../logic/photos'
   import { w } from '../words'
   import Thumbnail from './Thumbnail.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Photo, viewerZone } from '../api/photos'
-  import { fullDay, isoOf } from '../logic/format'
+  import { fullDay, isoOf } from '../words/format'
   import { whenOf, whereOf } from '../logic/photos'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
   import { type MediaDetails, type Photo, photoAlbums, viewerZone } from '../api/photos'
-  import { bytes, fullDay } from '../logic/format'
+  import { bytes, fullDay } from '../words/format'
   import { exposureParts, galleryHref, playTime, sizeOf, whenOf, whereOf } from '../logic/photos'
   import { w } from '../words'
   import { Loaded } from './loaded.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PhotoCluster } from '../api/photos'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { offsetIn } from '../logic/geo'
   import { labelOf, type Marker, markersOf } from '../logic/photos'
   import type { View } from '../logic/url'

@@ -2,7 +2,7 @@
   import HardDrive from '@lucide/svelte/icons/hard-drive'
   import { onMount } from 'svelte'
   import { confirmCopy, mediaStatus } from '../api/photos'
-  import { bytes } from '../logic/format'
+  import { bytes } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity'
   import { photoDays } from '../api/photos'
-  import { dayMonth, dayOf, isoOf, longDay, today } from '../logic/format'
+  import { dayMonth, dayOf, isoOf, longDay, today } from '../words/format'
   import { w } from '../words'
   import Highlights from './Highlights.svelte'
   import { Loaded } from './loaded.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ApiError, errorText } from '../api/http'
   import { type Conversion, convert, mediaAccess } from '../api/photos'
-  import { percentText } from '../logic/format'
+  import { percentText } from '../words/format'
   import { accessProblem, playTime, reasonOf } from '../logic/photos'
   import { w } from '../words'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Photo } from '../api/photos'
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import Tile from './Tile.svelte'
 
   interface Props {

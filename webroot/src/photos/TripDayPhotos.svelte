@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type PhotoFilter, photoSample } from '../api/photos'
-  import { type DayNumber, isoOf } from '../logic/format'
+  import { type DayNumber, isoOf } from '../words/format'
   import { Loaded } from './loaded.svelte'
   import Strip from './Strip.svelte'
   import { viewer } from './viewer.svelte'

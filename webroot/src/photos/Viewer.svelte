@@ -11,7 +11,7 @@
   import { ApiError, errorText } from '../api/http'
   import { entry } from '../api/lake'
   import { photoOf, viewerZone } from '../api/photos'
-  import { bytes, dayOf, isoOf } from '../logic/format'
+  import { bytes, dayOf, isoOf } from '../words/format'
   import { isVideo } from '../logic/photos'
   import ItemActions from '../parts/ItemActions.svelte'
   import { lake } from '../state/lake.svelte'

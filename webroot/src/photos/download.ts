@@ -1,6 +1,6 @@
 import { ApiError } from '../api/http'
 import { mediaAccess, original, type Photo } from '../api/photos'
-import { bytes, isoOf, today } from '../logic/format'
+import { bytes, isoOf, today } from '../words/format'
 import { accessProblem, uniqueName } from '../logic/photos'
 import { download, saveAs } from '../settings/saveFile'
 import { toasts } from '../state/toasts.svelte'

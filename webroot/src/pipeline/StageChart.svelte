@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Figures, Stage } from '../api/pipeline'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import { w } from '../words'
   import { bars, nearest, peak, place, valueText, type Axis, type Metric } from './figures'
 

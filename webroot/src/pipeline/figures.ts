@@ -1,6 +1,6 @@
 import type { Figures, Pipeline, Stage, Step } from '../api/pipeline'
 import { millis } from '../logic/cache'
-import { count, decimal } from '../logic/format'
+import { count, decimal } from '../words/format'
 
 export const METRICS = ['rate', 'queue', 'latency_ms', 'rejects'] as const
 export type Metric = (typeof METRICS)[number]

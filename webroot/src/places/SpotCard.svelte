@@ -2,7 +2,7 @@
   import X from '@lucide/svelte/icons/x'
   import * as api from '../api/lake'
   import type { DayCount } from '../api/types'
-  import { dayOf, longDay } from '../logic/format'
+  import { dayOf, longDay } from '../words/format'
   import { around, type LonLat } from '../logic/geo'
   import type { Range } from '../logic/url'
   import { lake } from '../state/lake.svelte'

@@ -1,5 +1,5 @@
 import type { place } from '../api/lake'
-import { longDay, monthYear, spanText } from '../logic/format'
+import { longDay, monthYear, spanText } from '../words/format'
 import { localTime, usualLength, usualWeekday } from '../logic/places'
 import { w } from '../words'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dayOf, isoOf } from '../logic/format'
+  import { dayOf, isoOf } from '../words/format'
   import { plain } from '../logic/search'
   import { placeLabel } from '../logic/search-query'
   import { withOptions } from '../logic/search-route'

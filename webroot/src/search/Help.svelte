@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { today } from '../logic/format'
+  import { today } from '../words/format'
   import { yearOf } from '../logic/life'
   import { formatRoute } from '../logic/url'
   import { lake } from '../state/lake.svelte'

@@ -2,7 +2,7 @@
   import { ApiError, errorText } from '../api/http'
   import { type SearchRecord, searchRecord } from '../api/search'
   import { messageRoute } from '../logic/chats'
-  import { dateTime, dayOf, longDay } from '../logic/format'
+  import { dateTime, dayOf, longDay } from '../words/format'
   import { similarTo } from '../logic/search-route'
   import { kindLabel, startsTrip } from '../logic/search-rows'
   import { sourceName } from '../logic/sources'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { count, type DayNumber, isoOf } from '../logic/format'
+  import { count, type DayNumber, isoOf } from '../words/format'
   import { type Period, startOfYear } from '../logic/life'
   import { yearColumn } from '../logic/ribbon'
   import { periodLabel, periodOf } from '../logic/search-query'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { type ApiKey, apiKeys, createApiKey, type NewApiKey, revokeApiKey } from '../api/keys'
-  import { clock, dateTime, recentDay } from '../logic/format'
+  import { clock, dateTime, recentDay } from '../words/format'
   import { kindName, separateKinds } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'

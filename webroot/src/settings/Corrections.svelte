@@ -3,7 +3,7 @@
   import type { Place } from '../api/types'
   import { tell } from '../logic/corrections'
   import { deviceName } from '../logic/devices'
-  import { dayRange, isoOf, longDay } from '../logic/format'
+  import { dayRange, isoOf, longDay } from '../words/format'
   import Rich from '../parts/Rich.svelte'
   import { takeBack } from '../state/corrections.svelte'
   import { href } from '../state/router.svelte'

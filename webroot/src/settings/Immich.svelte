@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { connectImmich, disconnectImmich, immichStatus, syncImmich } from '../api/immich'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'

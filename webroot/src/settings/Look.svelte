@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { weekdayName } from '../logic/format'
-  import { locale } from '../logic/locale'
+  import { weekdayName } from '../words/format'
+  import { locale } from '../words/locale'
   import Choice from '../parts/Choice.svelte'
   import { look } from '../state/look.svelte'
   import { w } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type RemovedItem, removedItems } from '../api/items'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import { kindLabel } from '../logic/search-rows'
   import DeleteItemDialog from '../parts/DeleteItemDialog.svelte'
   import { lake } from '../state/lake.svelte'

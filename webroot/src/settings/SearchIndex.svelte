@@ -1,6 +1,6 @@
 <script lang="ts">
   import { setMeaning } from '../api/search'
-  import { locale } from '../logic/locale'
+  import { locale } from '../words/locale'
   import Switch from '../parts/Switch.svelte'
   import { lake } from '../state/lake.svelte'
   import { IndexStatus } from '../state/search-status.svelte'

@@ -2,7 +2,7 @@
   import Plus from '@lucide/svelte/icons/plus'
   import { errorText } from '../api/http'
   import { deleteMap, forgetTileServer, setTileServer } from '../api/maps'
-  import { bytes } from '../logic/format'
+  import { bytes } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { streets } from '../state/streets.svelte'

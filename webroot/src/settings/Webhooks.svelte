@@ -2,7 +2,7 @@
   import { type Geofence, list as listGeofences } from '../api/geofences'
   import { errorText } from '../api/http'
   import { addWebhook, EVENT_TYPES, type EventType, type NewWebhook, type PostResult, removeWebhook, testWebhook, type Webhook, webhooks } from '../api/webhooks'
-  import { clock, recentDay } from '../logic/format'
+  import { clock, recentDay } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'

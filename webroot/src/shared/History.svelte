@@ -2,7 +2,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
   import Maximize from '@lucide/svelte/icons/maximize'
   import type { Snippet } from 'svelte'
-  import { dayMonth, dayOf, dayRange, distanceText, fullDay, weekdayName } from '../logic/format'
+  import { dayMonth, dayOf, dayRange, distanceText, fullDay, weekdayName } from '../words/format'
   import { boundsOf, viewOf } from '../logic/geo'
   import { EMPTY_SCENE, type Marks, nearestFor, type Scene } from '../map/scene'
   import { look } from '../state/look.svelte'

@@ -2,7 +2,7 @@
   import Minus from '@lucide/svelte/icons/minus'
   import Plus from '@lucide/svelte/icons/plus'
   import type { Snippet } from 'svelte'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import MapFrame from '../map/MapFrame.svelte'
   import type { MapProps } from '../map/props'
   import Sheet from '../parts/Sheet.svelte'

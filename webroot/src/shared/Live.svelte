@@ -2,7 +2,7 @@
   import LocateFixed from '@lucide/svelte/icons/locate-fixed'
   import { type Snippet, untrack } from 'svelte'
   import { ageText, isStale } from '../logic/family'
-  import { distanceText } from '../logic/format'
+  import { distanceText } from '../words/format'
   import { offsetIn } from '../logic/geo'
   import type { View as MapView } from '../logic/url'
   import { type Dot, EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'

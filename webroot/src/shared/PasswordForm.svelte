@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { duration } from '../logic/format'
+  import { duration } from '../words/format'
   import { w } from '../words'
   import { asVisitError, type VisitorClient } from './client'
 

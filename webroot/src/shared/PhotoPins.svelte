@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { count } from '../logic/format'
+  import { count } from '../words/format'
   import { offsetIn } from '../logic/geo'
   import type { View } from '../logic/url'
   import { placeMarkers, roomOfMap } from '../map/markers'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clock, distanceText, spanText } from '../logic/format'
+  import { clock, distanceText, spanText } from '../words/format'
   import { MODE_LINES } from '../map/modes'
   import type { Colour } from '../map/scene'
   import { w } from '../words'

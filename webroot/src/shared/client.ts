@@ -1,4 +1,4 @@
-import { translateTowns } from '../logic/towns'
+import { translateTowns } from '../words/towns'
 import { NO_STREETS, SHARED_MAP, type StreetMaps } from '../streets/maps'
 import type { PhotoLoader, View } from './view'
 

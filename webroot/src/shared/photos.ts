@@ -1,4 +1,4 @@
-import { clock, longDay } from '../logic/format'
+import { clock, longDay } from '../words/format'
 import { dayAt } from '../logic/live'
 import type { PhotoLoader, PhotoSize, SharedPhoto } from './view'
 

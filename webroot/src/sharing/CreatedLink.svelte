@@ -3,7 +3,7 @@
   import Copy from '@lucide/svelte/icons/copy'
   import type { CreatedShare } from '../api/shares'
   import { copyText } from '../logic/clipboard'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import QrCode from '../parts/QrCode.svelte'
   import { w } from '../words'
   import ReachWarning from './ReachWarning.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Share } from '../api/shares'
   import Trouble from '../devices/Trouble.svelte'
-  import { dateTime } from '../logic/format'
+  import { dateTime } from '../words/format'
   import { ago } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { w } from '../words'

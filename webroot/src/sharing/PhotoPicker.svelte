@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clock, dateTime, dayOf, longDay } from '../logic/format'
+  import { clock, dateTime, dayOf, longDay } from '../words/format'
   import SelectMark from '../photos/SelectMark.svelte'
   import Thumbnail from '../photos/Thumbnail.svelte'
   import type { SharedDay, SharedPhoto } from '../shared/view'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Trouble from '../devices/Trouble.svelte'
-  import { dayOf, today } from '../logic/format'
+  import { dayOf, today } from '../words/format'
   import { devices } from '../state/devices.svelte'
   import { w } from '../words'
   import type { LinkDraft } from './link-draft.svelte'

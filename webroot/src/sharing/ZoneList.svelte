@@ -1,7 +1,7 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus'
   import type { Zone } from '../api/privacy-zones'
-  import { distanceText } from '../logic/format'
+  import { distanceText } from '../words/format'
   import Switch from '../parts/Switch.svelte'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'

@@ -1,6 +1,6 @@
 import type { PlaceChoice, Preview, Share, SharedDays } from '../api/shares'
-import { dayOf, dayRange } from '../logic/format'
-import { locale } from '../logic/locale'
+import { dayOf, dayRange } from '../words/format'
+import { locale } from '../words/locale'
 import { w } from '../words'
 
 /** The limits of a link, as on the server. */

@@ -1,6 +1,6 @@
 import * as api from '../api/lake'
 import type { DiaryDay } from '../api/types'
-import { type DayNumber, isoOf } from '../logic/format'
+import { type DayNumber, isoOf } from '../words/format'
 import { lake } from './lake.svelte'
 
 const MOST = 60

@@ -1,5 +1,5 @@
 import * as api from '../api/lake'
-import { type DayNumber, dayOf } from '../logic/format'
+import { type DayNumber, dayOf } from '../words/format'
 import { lake } from './lake.svelte'
 
 /** The days of which anything is known, ascending. They are loaded again when the data changes, for as long as the component that asks is shown. */

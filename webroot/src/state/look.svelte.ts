@@ -1,4 +1,4 @@
-import { type Choices, localeOf, setLocale } from '../logic/locale'
+import { type Choices, localeOf, setLocale } from '../words/locale'
 import { speak } from '../words'
 
 export type Theme = 'dark' | 'light'

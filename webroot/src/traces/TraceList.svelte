@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Reason, Traces } from '../api/traces'
   import { millis } from '../logic/cache'
-  import { recentTime } from '../logic/format'
+  import { recentTime } from '../words/format'
   import Choice from '../parts/Choice.svelte'
   import { w } from '../words'
 

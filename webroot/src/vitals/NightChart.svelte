@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Night, Phase } from '../api/vitals'
-  import { clock, spanText } from '../logic/format'
+  import { clock, spanText } from '../words/format'
   import { w } from '../words'
   import { colourOf, PHASES } from './units'
 

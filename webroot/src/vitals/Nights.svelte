@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Night, sleepNights } from '../api/vitals'
-  import { dayOf, fullDay } from '../logic/format'
+  import { dayOf, fullDay } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import NightChart from './NightChart.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { type Series, type VitalKind, vitalSeries } from '../api/vitals'
-  import { dayOf, longDay } from '../logic/format'
+  import { dayOf, longDay } from '../words/format'
   import { formatRoute } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

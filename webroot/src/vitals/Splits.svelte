@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Split } from '../api/vitals'
-  import { count, decimal } from '../logic/format'
+  import { count, decimal } from '../words/format'
   import { w } from '../words'
   import { paceName, paceText, stopwatch, unitLength, unitName } from './pace'
 

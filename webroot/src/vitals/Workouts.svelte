@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type ListedWorkout, workouts } from '../api/vitals'
-  import { clock, dayOf, hereOn, shortDayAndYear } from '../logic/format'
+  import { clock, dayOf, hereOn, shortDayAndYear } from '../words/format'
   import { formatRoute } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'

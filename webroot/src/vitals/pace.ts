@@ -1,7 +1,7 @@
 import type { Entry } from '../api/types'
 import type { ListedWorkout, Workout } from '../api/vitals'
-import { decimal, distanceText, spanText } from '../logic/format'
-import { locale } from '../logic/locale'
+import { decimal, distanceText, spanText } from '../words/format'
+import { locale } from '../words/locale'
 import { w } from '../words'
 import { valueText } from './units'
 

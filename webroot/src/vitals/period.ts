@@ -1,6 +1,6 @@
 import type { Interval, Point } from '../api/vitals'
-import { dayOf, dayRange, isoOf, longDay, monthNames, monthYear, weekdayAndDay } from '../logic/format'
-import { locale } from '../logic/locale'
+import { dayOf, dayRange, isoOf, longDay, monthNames, monthYear, weekdayAndDay } from '../words/format'
+import { locale } from '../words/locale'
 import type { Route } from '../logic/url'
 
 /** The days of a week, the days of a month, the months of a year, or all years. The URL has it as `by`. */

@@ -1,7 +1,7 @@
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import type { Point } from '../api/vitals'
-import { decimal } from '../logic/format'
+import { decimal } from '../words/format'
 import { PHASES } from './units'
 
 export interface Plot {

@@ -1,6 +1,6 @@
 import type { Phase, Point, Series } from '../api/vitals'
-import { decimal, spanText, words } from '../logic/format'
-import { locale } from '../logic/locale'
+import { decimal, spanText, words } from '../words/format'
+import { locale } from '../words/locale'
 import { w } from '../words'
 
 /** The kinds that the Health page always charts if they have data. */

@@ -1,4 +1,4 @@
-import { bytes, plural } from '../logic/format'
+import { bytes, plural } from './format'
 import type { accounts as en } from './en-accounts'
 
 export const accounts: typeof en = {

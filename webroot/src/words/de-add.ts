@@ -1,4 +1,4 @@
-import { bytes, count, longDay, percentText, plural, roughly, words } from '../logic/format'
+import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 import { translateNote } from './de-import-notes'
 
 const files = (n: number): string => plural(n, 'Datei', 'Dateien')

@@ -1,4 +1,4 @@
-import { bytes, count, dateTime, percentText, plural } from '../logic/format'
+import { bytes, count, dateTime, percentText, plural } from './format'
 import type { alerts as english } from './en-alerts'
 
 const FOLDERS = { data: 'Datenordners', database: 'Datenbankordners', backup: 'Sicherungsordners', archive: 'Archivordners' }

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 import type { audit as en } from './en-audit'
 
 export const audit: typeof en = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { chats as en } from './en-chats'
 
 export const chats: typeof en = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { cluster as english } from './en-cluster'
 
 const down = (title: string, service: string) => (host: string) => `${title} auf ${host} antwortet nicht. Sieh dort ins Protokoll: journalctl -u lake-cluster-${service}`

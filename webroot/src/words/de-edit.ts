@@ -1,4 +1,4 @@
-import { count, distanceText, plural } from '../logic/format'
+import { count, distanceText, plural } from './format'
 
 const punkte = (n: number): string => plural(n, 'Punkt', 'Punkte')
 

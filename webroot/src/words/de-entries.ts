@@ -1,4 +1,4 @@
-import { count, distanceText, plural, spanText } from '../logic/format'
+import { count, distanceText, plural, spanText } from './format'
 
 export const entries: typeof import('./en-entries').entries = {
   many: {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { family as en } from './en-family'
 
 export const family: typeof en = {

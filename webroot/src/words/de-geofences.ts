@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import type { geofences as en } from './en-geofences'
 
 export const geofences: typeof en = {

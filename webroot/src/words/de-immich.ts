@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 import type { immich as en } from './en-immich'
 
 export const immich: typeof en = {

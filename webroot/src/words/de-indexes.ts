@@ -1,4 +1,4 @@
-import { bytes, count, decimal, plural } from '../logic/format'
+import { bytes, count, decimal, plural } from './format'
 import { purposes } from './de-index-purposes'
 import type { indexes as english } from './en-indexes'
 

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 import type { items as en } from './en-items'
 
 export const items: typeof en = {

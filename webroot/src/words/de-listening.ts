@@ -1,4 +1,4 @@
-import { plural, spanText } from '../logic/format'
+import { plural, spanText } from './format'
 
 const plays = (n: number): string => plural(n, 'Wiedergabe', 'Wiedergaben')
 

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 import type { mail as en } from './en-mail'
 
 export const mail: typeof en = {

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 import type { people as en } from './en-people'
 
 export const people: typeof en = {

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import type { photos as en } from './en-photos'
 
 export const photos: typeof en = {

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import type { pipeline as english } from './en-pipeline'
 
 export const pipeline: typeof english = {

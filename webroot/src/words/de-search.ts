@@ -1,4 +1,4 @@
-import { count, percentText, plural } from '../logic/format'
+import { count, percentText, plural } from './format'
 import townNames from './de-towns.json'
 import type { search as en } from './en-search'
 

@@ -1,4 +1,4 @@
-import { bytes, count, plural } from '../logic/format'
+import { bytes, count, plural } from './format'
 import { cluster } from './de-cluster'
 import { pipeline } from './de-pipeline'
 import { traces } from './de-traces'

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import type { shards as en } from './en-shards'
 
 export const shards: typeof en = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { shared as en } from './en-shared'
 
 export const shared: typeof en = {

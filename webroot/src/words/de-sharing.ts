@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import type { sharing as en } from './en-sharing'
 
 const stays = (n: number): string => plural(n, 'Aufenthalt', 'Aufenthalte')

@@ -1,4 +1,4 @@
-import { dayOf, longDay } from '../logic/format'
+import { dayOf, longDay } from './format'
 
 /**
  * The sentences of the server's status reports, which are English in the API, each with its German text. `*` stands for a

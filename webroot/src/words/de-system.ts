@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 import { describeStatus } from './de-status'
 
 export const system: typeof import('./en-system').system = {

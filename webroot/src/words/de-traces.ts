@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { traces as english } from './en-traces'
 
 export const traces: typeof english = {

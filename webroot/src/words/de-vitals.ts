@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 import type { vitals as en } from './en-vitals'
 
 const onDays = (days: number) => plural(days, 'Tag', 'Tagen')

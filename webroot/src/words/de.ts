@@ -1,6 +1,5 @@
-import type { Mode } from '../api/types'
-import type { Page } from '../logic/url'
-import { count, distanceText, longDay } from '../logic/format'
+import type { Schemas } from '../schema'
+import { count, distanceText, longDay } from './format'
 import { edit } from './de-edit'
 import { entries } from './de-entries'
 import { family } from './de-family'
@@ -33,7 +32,7 @@ const spelled = (n: number): string => NUMBERS[n] ?? count(n)
 const list = (all: string[]): string => (all.length < 2 ? (all[0] ?? '') : `${all.slice(0, -1).join(', ')} und ${all.at(-1)}`)
 
 const WEEKDAYS = ['sonntags', 'montags', 'dienstags', 'mittwochs', 'donnerstags', 'freitags', 'samstags']
-const OUTINGS: Record<Mode, string> = { walk: 'Zu Fuß', run: 'Lauf', cycle: 'Radfahrt', car: 'Autofahrt', bus: 'Busfahrt', train: 'Zugfahrt', ferry: 'Schifffahrt', plane: 'Flug' }
+const OUTINGS: Record<Schemas['Mode'], string> = { walk: 'Zu Fuß', run: 'Lauf', cycle: 'Radfahrt', car: 'Autofahrt', bus: 'Busfahrt', train: 'Zugfahrt', ferry: 'Schifffahrt', plane: 'Flug' }
 const ROLES: Record<string, string> = { Home: 'Zuhause', Work: 'Arbeit', Place: 'Ort' }
 const HABITS: Record<string, string | undefined> = {
   ...Object.fromEntries(['Sundays', 'Mondays', 'Tuesdays', 'Wednesdays', 'Thursdays', 'Fridays', 'Saturdays'].map((day, i) => [day, WEEKDAYS[i]])),
@@ -87,7 +86,7 @@ export const de: Words = {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
     geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
-  } satisfies Record<Page, string>,
+  },
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
   away: {
     lake: 'Der Server ist nicht erreichbar.',
@@ -162,7 +161,7 @@ export const de: Words = {
 
   modes: {
     walk: 'Zu Fuß', run: 'Laufen', cycle: 'Fahrrad', car: 'Auto', bus: 'Bus', train: 'Zug', ferry: 'Fähre', plane: 'Flugzeug',
-  } satisfies Record<Mode, string>,
+  } satisfies Record<Schemas['Mode'], string>,
   modeDetails: {
     subway: 'U-Bahn', tram: 'Straßenbahn', light_rail: 'Stadtbahn', funicular: 'Standseilbahn', cable_car: 'Seilbahn', taxi: 'Taxi', motorcycle: 'Motorrad',
     hiking: 'Wandern', wheelchair: 'Rollstuhl', e_bike: 'E-Bike', scooter: 'Roller', boat: 'Boot',

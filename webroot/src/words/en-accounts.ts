@@ -1,5 +1,5 @@
-import type { AccountContents } from '../api/accounts'
-import { bytes, plural } from '../logic/format'
+import type { Schemas } from '../schema'
+import { bytes, plural } from './format'
 
 /** Member accounts: the administrator's page, invitations, and what members are told. */
 export const accounts = {
@@ -53,7 +53,7 @@ export const accounts = {
   deletion: {
     title: 'Delete this account?',
     removes: (name: string) => `This permanently removes ${name} and everything in the account:`,
-    contents: (c: AccountContents) => [
+    contents: (c: Schemas['AccountContents']['contents']) => [
       `${plural(c.points, 'point')} and ${plural(c.measurements, 'measurement')}`,
       `${plural(c.items, 'item')}, such as photos, emails and appointments`,
       `${plural(c.edits, 'edit')}, ${plural(c.imports, 'import')} and ${plural(c.devices, 'device')}`,

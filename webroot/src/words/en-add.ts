@@ -1,4 +1,4 @@
-import { bytes, count, longDay, percentText, plural, roughly, words } from '../logic/format'
+import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 
 const is = (n: number): string => (n === 1 ? 'is' : 'are')
 

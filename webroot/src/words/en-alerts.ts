@@ -1,5 +1,25 @@
-import type { AlertFacts, RuleName } from '../api/alerts'
-import { bytes, count, dateTime, percentText, plural } from '../logic/format'
+import type { Schemas } from '../schema'
+import { bytes, count, dateTime, percentText, plural } from './format'
+
+/** The facts of an alert. Which are present depends on its rule; see docs/operating/alerts.md. */
+export interface AlertFacts {
+  host: string
+  folder: 'data' | 'database' | 'backup' | 'archive'
+  percent: number
+  free_mb: number
+  hours_left?: number
+  waiting_mb?: number
+  device: string
+  name: string
+  last?: string
+  started: string
+  rejected: number
+  total: number
+  consumer: string
+  standby: string
+  lag_mb: number
+  shard: string
+}
 
 interface RuleWords {
   name: string
@@ -14,7 +34,7 @@ const CONSUMERS: Record<string, string> = { map: 'The map is', timeline: 'The ti
 
 const validity = (hours: number) => (hours < 48 ? `less than ${plural(hours + 1, 'hour')}` : `${count(Math.floor(hours / 24))} more days`)
 
-const rules: Record<RuleName, RuleWords> = {
+const rules: Record<Schemas['AlertRuleName'], RuleWords> = {
   'database-down': {
     name: 'Database down',
     when: 'The database has been unreachable for this long.',

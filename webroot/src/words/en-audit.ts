@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 
 /** The audit log. */
 export const audit = {

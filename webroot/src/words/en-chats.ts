@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 
 /** Conversations, with their messages and calls. */
 export const chats = {

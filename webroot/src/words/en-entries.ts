@@ -1,4 +1,4 @@
-import { count, distanceText, plural, spanText } from '../logic/format'
+import { count, distanceText, plural, spanText } from './format'
 
 /** What was read, written, seen and done on a day. */
 export const entries = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 
 export const family = {
   map: 'Map of the members who share their position. Use the arrow keys to pan, and plus and minus to zoom.',

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 export const geofences = {
   map: 'Map of your geofences. Use the arrow keys to pan, plus and minus to zoom, and Enter to open the geofence in the centre.',

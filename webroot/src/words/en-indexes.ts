@@ -1,5 +1,5 @@
-import type { Figures } from '../api/indexes'
-import { bytes, count, decimal, plural } from '../logic/format'
+import type { Schemas } from '../schema'
+import { bytes, count, decimal, plural } from './format'
 
 const indexCount = (n: number) => plural(n, 'index', 'indexes')
 
@@ -32,7 +32,7 @@ export const indexes = {
   messages: {
     bloated: (f) => `About ${bytes(f['wasted_bytes'] ?? 0)} of its ${bytes(f['bytes'] ?? 0)} are empty. A rebuild frees them.`,
     slow_lookup: (f) => `Without this optional index, one lookup read ${count(f['rows'] ?? 0)} unneeded rows and took ${decimal((f['micros'] ?? 0) / 1000, 1)} ms.`,
-  } as Partial<Record<string, (figures: Figures) => string>>,
+  } as Partial<Record<string, (figures: Schemas['IndexFinding']['figures']) => string>>,
 
   statements: 'Database time',
   statementColumns: ['Statements', 'Calls', 'Mean', 'Total'],

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 
 /** Hiding and deleting single items. */
 export const items = {

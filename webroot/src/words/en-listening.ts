@@ -1,4 +1,4 @@
-import { count, plural, spanText } from '../logic/format'
+import { count, plural, spanText } from './format'
 
 /** Listening sessions, and the most played artists and tracks. */
 export const listening = {

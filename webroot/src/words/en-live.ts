@@ -1,5 +1,7 @@
-import type { App } from '../api/devices'
-import { distanceText, percentText, plural } from '../logic/format'
+import type { Schemas } from '../schema'
+import { distanceText, percentText, plural } from './format'
+
+type App = Schemas['LiveDevice']['app']
 
 const KEEPS = 'the app buffers points and sends them later.'
 const UNREACHABLE: Partial<Record<App, string>> = {

@@ -1,4 +1,4 @@
-import { count } from '../logic/format'
+import { count } from './format'
 
 /** The email list and reader. */
 export const mail = {

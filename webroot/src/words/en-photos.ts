@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 export const photos = {
   count: (n: number) => plural(n, 'item'),

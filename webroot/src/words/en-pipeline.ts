@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 /** The Pipeline page. */
 export const pipeline = {

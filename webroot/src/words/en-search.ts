@@ -1,4 +1,4 @@
-import { count, percentText, plural } from '../logic/format'
+import { count, percentText, plural } from './format'
 
 /** The search page and its settings. */
 export const search = {

@@ -1,4 +1,4 @@
-import { bytes, count, plural } from '../logic/format'
+import { bytes, count, plural } from './format'
 import { cluster } from './en-cluster'
 import { pipeline } from './en-pipeline'
 import { traces } from './en-traces'

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 /** The shards on the Cluster page, and what members see of them. */
 export const shards = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 
 /** The page that visitors of a share link see. */
 export const shared = {

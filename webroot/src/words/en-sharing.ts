@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 /** Share links and privacy zones, as their owner sees them. */
 export const sharing = {

@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { count, plural } from './format'
 
 /** The pages about the system: health and cache. */
 export const system = {

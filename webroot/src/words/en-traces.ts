@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 
 /** The Traces page. */
 export const traces = {

@@ -1,4 +1,4 @@
-import { plural } from '../logic/format'
+import { plural } from './format'
 
 /** The Health page, and health values on other pages. */
 export const vitals = {

@@ -1,6 +1,5 @@
-import type { Mode } from '../api/types'
-import type { Page } from '../logic/url'
-import { count, distanceText, longDay } from '../logic/format'
+import type { Schemas } from '../schema'
+import { count, distanceText, longDay } from './format'
 import { edit } from './en-edit'
 import { entries } from './en-entries'
 import { family } from './en-family'
@@ -29,7 +28,7 @@ const many = (n: number, one: string, more = `${one}s`): string => `${count(n)} 
 const bold = (n: number, one: string, more = `${one}s`): string => `*${count(n)}* ${n === 1 ? one : more}`
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten', 'eleven', 'twelve']
 const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
-const OUTINGS: Record<Mode, string> = { walk: 'Walk', run: 'Run', cycle: 'Bike ride', car: 'Drive', bus: 'Bus ride', train: 'Train ride', ferry: 'Boat ride', plane: 'Flight' }
+const OUTINGS: Record<Schemas['Mode'], string> = { walk: 'Walk', run: 'Run', cycle: 'Bike ride', car: 'Drive', bus: 'Bus ride', train: 'Train ride', ferry: 'Boat ride', plane: 'Flight' }
 const spelled = (n: number): string => NUMBERS[n] ?? count(n)
 
 /** "Ghent, Bologna and Utrecht" */
@@ -80,7 +79,7 @@ export const en = {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
     geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
-  } satisfies Record<Page, string>,
+  },
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
   away: {
     lake: 'The server is unavailable.',
@@ -155,7 +154,7 @@ export const en = {
 
   modes: {
     walk: 'Walking', run: 'Running', cycle: 'Cycling', car: 'Car', bus: 'Bus', train: 'Train', ferry: 'Ferry', plane: 'Plane',
-  } satisfies Record<Mode, string>,
+  } satisfies Record<Schemas['Mode'], string>,
   /** Names of the values of `mode_detail`. */
   modeDetails: {
     subway: 'Subway', tram: 'Tram', light_rail: 'Light rail', funicular: 'Funicular', cable_car: 'Cable car', taxi: 'Taxi', motorcycle: 'Motorcycle',
@@ -173,7 +172,7 @@ export const en = {
     overMidnight: (before: boolean, after: boolean, metres: number) =>
       `${before && after ? 'Lasted all day' : before ? 'Started before midnight' : 'Continued after midnight'}; ${distanceText(metres)} on this day`,
     began: (date: string) => `started ${date}`,
-    outing: (mode: Mode, from: string, to: string) => `${OUTINGS[mode]} ${from === to ? `in ${to}` : `from ${from} to ${to}`}`,
+    outing: (mode: Schemas['Mode'], from: string, to: string) => `${OUTINGS[mode]} ${from === to ? `in ${to}` : `from ${from} to ${to}`}`,
     heading: (town: string) => `On the way to ${town}`,
     headingHome: 'On the way home',
     arriving: (town: string) => `Arriving in ${town}`,
@@ -290,7 +289,7 @@ export const en = {
     before: 'Previous trip',
     next: 'Next trip',
     summary: (nights: number, towns: number, ways: string[]) => `${many(nights, 'night')}${towns > 1 ? ` in ${spelled(towns)} towns` : ''}${ways.length ? `, ${list(ways)}` : ''}.`,
-    by: (metres: number, mode: Mode) =>
+    by: (metres: number, mode: Schemas['Mode']) =>
       `${distanceText(metres)} ${{ walk: 'on foot', run: 'running', cycle: 'by bicycle', car: 'by car', bus: 'by bus', train: 'by train', ferry: 'by ferry', plane: 'by plane' }[mode]}`,
     from: (town: string, length: string) => `from ${town}, ${length}`,
     back: 'Back home',

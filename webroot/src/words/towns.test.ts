@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { translateTownId, translateTowns } from './towns'
 
-vi.mock('../words', async () => ({ w: (await import('../words/de')).de }))
+vi.mock('./index', async () => ({ w: (await import('./de')).de }))
 
 test('towns and the places named after them are German wherever a response has them', () => {
   const stay = { town: 'Lisbon', country_code: 'PT', place: { id: '1', name: 'Place 2 in Lisbon, mostly Sundays' } }
