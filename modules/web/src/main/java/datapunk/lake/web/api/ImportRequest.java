@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -76,7 +77,10 @@ sealed interface ImportRequest {
         return options;
     }
 
-    private static Set<ObservationKind> without(JsonArray words) {
+    private static Set<ObservationKind> without(@Nullable JsonArray words) {
+        if (words == null || words.contains(null)) {
+            throw BodyFields.invalid("without", "a list of kinds of data");
+        }
         return KindRoutes.parse(words.stream().map(String.class::cast).toList());
     }
 
@@ -123,7 +127,7 @@ sealed interface ImportRequest {
                 throw malformed(FORM);
             }
             String name = item.getString("name", "");
-            long bytes = item.getLong("bytes", -1L);
+            long bytes = Objects.requireNonNullElse(item.getLong("bytes"), -1L);
             boolean announced = item.containsKey("id") && (name == null || name.isBlank());
             sent.add(new Uploads.UploadedFile(
                     Uploads.key(key), announced ? "" : UploadName.shown(name == null ? "" : name), bytes));

@@ -73,7 +73,8 @@ public final class TileServerRoutes {
                         + " optional.");
         var body = BodyFields.read(ctx.body().buffer(), usage);
         String url = body.require("url", String.class).strip();
-        return new TileServer(url, MapDescription.plain(body.json().getString("attribution", "")));
+        return new TileServer(
+                url, MapDescription.plain(Objects.toString(body.json().getString("attribution"), "")));
     }
 
     private void remove(RoutingContext ctx) {
