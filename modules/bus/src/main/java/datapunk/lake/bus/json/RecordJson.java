@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * enum constants are lower case, and sets and maps are sorted. Jackson Databind is not used, because loading it would
  * delay the first response, or a command, by about 0.4 s.
  *
- * <p>Never pass a record that holds a secret, and pin each response in {@code ResponsesGolden}.
+ * <p>Never pass a record that holds a secret, and pin each response in {@code PinnedResponsesTest}.
  */
 public final class RecordJson {
     private static final JsonField PLAIN = Objects.requireNonNull(

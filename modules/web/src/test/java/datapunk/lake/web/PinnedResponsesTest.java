@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Pins responses while the bus replies with {@link Samples}. In the files, each request is followed by its distinct
  * responses and an empty line. The actual responses are written to {@code target}, to be reviewed and copied.
  */
-class ResponsesGolden {
+class PinnedResponsesTest {
     private static final List<Class<?>> APIS = List.of(
             AccountApi.class,
             AlertApi.class,
