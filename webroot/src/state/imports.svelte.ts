@@ -17,6 +17,9 @@ interface ImportEntry {
 /** An import that has ended never runs again, so a message that says otherwise was overtaken on its way. */
 const isOver = (entry: ImportEntry | undefined): boolean => !!entry?.ledger && hasEnded(entry.ledger.status)
 
+/** Whether an import has added records, and the list has not been loaded since its end. */
+const hasJustStored = ({ ledger, afterRequest }: ImportEntry): boolean => afterRequest !== undefined && !!ledger && ledger.stored + ledger.superseded > 0
+
 /** `from` ≤ day < `to`. */
 interface Days {
   from: string
@@ -123,8 +126,8 @@ class Imports {
     if (!from || !to) return
     if (this.#requested) this.#requested.days = joinDays({ from, to }, this.#requested.days)
     const isStored = this.running.every(({ progress: p }) => p && p.records > 0 && p.read >= p.records && p.bytes >= p.totalBytes)
-    // The last progress of a small import can overtake its only change.
-    const isLate = !this.changed && this.recent.some((entry) => !isOver(entry))
+    // The last progress and the end of a small import can overtake its only change.
+    const isLate = !this.changed && this.recent.some((entry) => !isOver(entry) || hasJustStored(entry))
     if (!isStored || isLate) this.changed = joinDays({ from, to }, this.changed)
   }
 

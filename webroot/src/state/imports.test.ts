@@ -60,14 +60,14 @@ test('a list that is requested afterwards changes or removes an import that has 
   expect(imports.list).toEqual([])
 })
 
-async function expectDays(order: string): Promise<void> {
+test.each(['rcpf', 'crpf', 'cprf', 'cpfr', 'rpcf', 'pcrf', 'rpfc', 'pfcr', 'pfrc'])('an import has its days in the order %s of response, change, progress and finish', async (order) => {
   const days = { from: '2021-03-04', to: '2021-03-05' }
   let respond: (id: string) => void = () => {}
   const started = imports.start(() => new Promise((resolve) => (respond = resolve)))
   for (const step of order) {
     if (step === 'c') imports.receive({ type: 'changed', generation: 1, ...days })
     else if (step === 'p') imports.receive({ type: 'progress', ...({ id: '1', status: 'running', records: 2, read: 2, bytes: 9, totalBytes: 9 } as Progress) })
-    else if (step === 'f') imports.receive({ type: 'finished', ledger: ledger('done') })
+    else if (step === 'f') imports.receive({ type: 'finished', ledger: { ...ledger('done'), stored: 2, superseded: 0 } })
     else {
       respond('1')
       await started
@@ -75,9 +75,13 @@ async function expectDays(order: string): Promise<void> {
   }
   imports.receive({ type: 'changed', generation: 2, from: '2015-01-01', to: '2025-01-01' }) // The timeline is derived.
   expect(imports.changed).toEqual(days)
-}
+})
 
-test.each(['rcpf', 'crpf', 'cprf', 'cpfr', 'rpcf', 'pcrf'])('an import has its days in the order %s of response, change, progress and finish', expectDays)
-
-// A ledger has no generation, so a change after the end of an import cannot be told from a derived one.
-test.fails.each(['rpfc', 'pfcr', 'pfrc'])('an import has its days if its end overtakes its change, in the order %s', expectDays)
+test.each([[0, false], [2, true]])('a later change is not that of an import that stored %i records (listed since: %s)', async (stored, isListed) => {
+  const done = { ...ledger('done'), stored, superseded: 0 }
+  imports.follow('1')
+  imports.receive({ type: 'finished', ledger: done })
+  if (isListed) await requestList(done)()
+  imports.receive({ type: 'changed', generation: 3, from: '2026-01-01', to: '2026-01-02' })
+  expect(imports.changed).toBeUndefined()
+})
