@@ -44,6 +44,8 @@ describe('the same date in other years', () => {
   const same = (date: string) => sameDate(long, dayOf(date)).map(({ year, day }) => (day === undefined ? `no ${year}` : isoOf(day)))
   test('29 February comes every four years', () => expect(same('2016-02-29')).toEqual(['no 2015', '2016-02-29', 'no 2017', 'no 2018', 'no 2019', '2020-02-29']))
   test('days before and after a life are none', () => expect(same('2019-12-24')).toEqual(['2015-12-24', '2016-12-24', '2017-12-24', '2018-12-24', '2019-12-24', 'no 2020']))
+  test.each([['2019-12-24', []], ['2016-02-29', [2015, 2017, 2018, 2019]]])('the date %s is missing from the calendars of %j', (date, years) =>
+    expect(sameDate(long, dayOf(date)).filter(({ exists }) => !exists).map(({ year }) => year)).toEqual(years))
   test('some years later is the same date; only 29 February gives way', () => {
     for (let day = dayOf('2016-01-01'); day < dayOf('2017-01-01'); day++) {
       const later = isoOf(addYears(day, 1))

@@ -194,13 +194,13 @@ export function shownYears(from: number, to: number, known: Set<number>): number
 }
 
 /** The same date in each year of a life; undefined where there is no such day, as on 29 February. */
-export function sameDate(life: Life, day: DayNumber): { year: number; day: DayNumber | undefined }[] {
+export function sameDate(life: Life, day: DayNumber): { year: number; exists: boolean; day: DayNumber | undefined }[] {
   const monthAndDay = isoOf(day).slice(4)
   return life.years.map((year) => {
     const iso = `${year}${monthAndDay}`
     const same = Number.isNaN(Date.parse(iso)) ? undefined : dayOf(iso)
     const exists = same !== undefined && isoOf(same) === iso
-    return { year, day: exists && life.has(same) ? same : undefined }
+    return { year, exists, day: exists && life.has(same) ? same : undefined }
   })
 }
 

@@ -104,11 +104,11 @@
     }
     return {
       title: w.life.inEveryYear(dayMonth(at)),
-      rows: same.map(({ year: y, day }): Row => {
+      rows: same.map(({ year: y, exists, day }): Row => {
         const t = day === undefined ? undefined : life.towns[life.night(day)]
         return {
           key: String(y), year: y, hue: t?.hue, isNow: y === year, href: day === undefined ? undefined : href('day', isoOf(day)),
-          text: t ? t.name || w.atSea : day === undefined ? w.life.noSuchDay : life.isOther(day) ? w.life.onlyEntries : w.life.nothingRecorded,
+          text: t ? t.name || w.atSea : !exists ? w.life.noSuchDay : day !== undefined && life.isOther(day) ? w.life.onlyEntries : w.life.nothingRecorded,
         }
       }),
     }
