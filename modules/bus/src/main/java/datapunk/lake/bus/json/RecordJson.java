@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -104,6 +105,7 @@ public final class RecordJson {
             case Instant _, LocalDate _, ZoneId _, UUID _ -> value.toString();
             case Enum<?> constant -> form.hyphens() ? toCode(constant).replace('_', '-') : toCode(constant);
             case Optional<?> optional -> convert(optional.orElse(null), form);
+            case OptionalInt number -> number.isPresent() ? number.getAsInt() : null;
             case OptionalLong number -> number.isPresent() ? convert(number.getAsLong(), form) : null;
             case OptionalDouble number -> number.isPresent() ? convert(number.getAsDouble(), form) : null;
             case JsonValue custom -> custom.toJson();
