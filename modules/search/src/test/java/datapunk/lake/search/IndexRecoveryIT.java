@@ -93,7 +93,7 @@ class IndexRecoveryIT extends IndexTestCase {
         try (var directory = FSDirectory.open(lake.index(owner));
                 var _ = directory.obtainLock("update.lock")) {
             lake.undo(owner, id);
-            SearchResults found = lake.search(Request.words(owner, "tulips zygomycosys"));
+            SearchResults found = lake.searchOnce(Request.words(owner, "tulips zygomycosys"));
             assertEquals(List.of("Garden"), SearchLake.titles(found));
             assertEquals(List.of(), found.corrections());
             assertTrue(found.indexing());

@@ -24,6 +24,7 @@ import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -33,6 +34,8 @@ import java.util.function.Predicate;
 
 /** The modules of one lake process, from import to search, on a real database. */
 final class SearchLake implements AutoCloseable {
+    private static final Duration DOCUMENTED_WAIT = Duration.ofSeconds(3);
+
     final TestDatabase database;
     final Path data;
 
@@ -102,7 +105,21 @@ final class SearchLake implements AutoCloseable {
         ask(StoreApi.CORRECT, new StoreApi.Correct(owner, List.of(correction)));
     }
 
+    /**
+     * Searches again whenever a search has used up its wait for the index and says so, because that depends on the speed
+     * of the machine. A search that gives up early, or wrongly claims to be complete, is returned as it is.
+     */
     SearchResults search(Request request) {
+        while (true) {
+            long start = System.nanoTime();
+            SearchResults results = searchOnce(request);
+            if (!results.indexing() || System.nanoTime() - start < DOCUMENTED_WAIT.toNanos()) {
+                return results;
+            }
+        }
+    }
+
+    SearchResults searchOnce(Request request) {
         return ask(SearchApi.SEARCH, request.build());
     }
 
