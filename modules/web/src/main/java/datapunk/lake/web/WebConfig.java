@@ -52,8 +52,9 @@ public record WebConfig(
         require(port >= 0 && port <= 65_535, "lake.port must be between 0 and 65535, not " + port + ".");
         require(
                 !open || LOOPBACK.contains(host),
-                "lake.open disables authentication, so lake.host must be 127.0.0.1, ::1 or localhost, not " + host
-                        + ". Remove lake.open and sign in with a token instead.");
+                "An open lake (lake.open, --open or the demo) has no authentication, so lake.host must be"
+                        + " 127.0.0.1, ::1 or localhost, not " + host + ". Change lake.host, or start with "
+                        + CommandName.with("up") + ", without lake.open, and sign in.");
         require(
                 !open
                         || (edge.proxies().isEmpty()

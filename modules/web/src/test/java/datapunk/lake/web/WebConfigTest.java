@@ -35,7 +35,7 @@ class WebConfigTest {
         of("0.0.0.0", 8080, false, WebRig.LOCAL_KEY, 1);
         for (String host : new String[] {"0.0.0.0", "::", "192.168.1.2", "lake.home", "127.0.0.1.evil.example"}) {
             var refused = assertThrows(IllegalArgumentException.class, () -> of(host, 8080, true, WebRig.LOCAL_KEY, 1));
-            assertTrue(refused.getMessage().contains("lake.open"), refused.getMessage());
+            assertTrue(refused.getMessage().contains("lake.open, --open or the demo"), refused.getMessage());
         }
     }
 
