@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.ZoneId;
@@ -58,15 +59,26 @@ public record SearchRequest(
      * Filters, which all must match. Empty values do not filter.
      *
      * @param kinds codes of result kinds or of {@link KindGroup}s, of which one must match
-     * @param person part of a name or address
+     * @param person part of a name or address, or the ID of a contact
      * @param place a country (name or ISO code), region, town or named place where the user was at the time
+     * @param linked whether {@code person} may be any {@link PersonId}, and a contact's full name, here or in the text,
+     *     means that person and no namesake
      */
-    public record Filters(Period period, List<String> kinds, String person, String place) {
+    public record Filters(Period period, List<String> kinds, String person, String place, boolean linked) {
         /** No filter. */
         public static final Filters NONE = new Filters(Period.ALWAYS, List.of(), "", "");
 
         public Filters {
             kinds = List.copyOf(kinds);
+        }
+
+        public Filters(Period period, List<String> kinds, String person, String place) {
+            this(period, kinds, person, place, false);
+        }
+
+        /** Whether nothing is filtered. */
+        public boolean isEmpty() {
+            return new Filters(period, kinds, person, place).equals(NONE);
         }
     }
 

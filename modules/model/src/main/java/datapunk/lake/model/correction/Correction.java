@@ -100,6 +100,12 @@ public sealed interface Correction {
     /** Which Netflix plays are the user's own activity. The latest choice applies. @param profiles none for all */
     record ChoosePlays(List<String> profiles, boolean previews) implements Correction {}
 
+    /**
+     * Says whether {@code other} is the same person as {@code person}. Both are IDs from the API for people,
+     * so linking two contacts merges them. Later edits override earlier ones.
+     */
+    record LinkPerson(String person, String other, boolean isSame) implements Correction {}
+
     /** Sets the text of a note. The newest one for a subject counts, and an empty text deletes the note. */
     record SetNote(NoteSubject subject, String text) implements Correction {}
 

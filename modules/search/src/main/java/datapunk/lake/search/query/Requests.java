@@ -27,7 +27,7 @@ public final class Requests {
         if (hasText && request.like().isPresent()) {
             throw RecordFilter.invalid("Use either a query or `like`, not both.");
         }
-        if (!hasText && request.like().isEmpty() && request.filters().equals(SearchRequest.Filters.NONE)) {
+        if (!hasText && request.like().isEmpty() && request.filters().isEmpty()) {
             throw RecordFilter.invalid("The query is empty. Enter some words or add a filter.");
         }
     }

@@ -13,6 +13,7 @@ import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
@@ -150,6 +151,7 @@ final class CorrectionRows {
                     PreferPayload _,
                     DisableMode _,
                     ChoosePlays _,
+                    LinkPerson _,
                     SetNote _,
                     Correction.PhotoEdit _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
@@ -134,6 +135,7 @@ public final class TimelineConsumer implements ChangeConsumer {
         if (!corrections.stream()
                 .allMatch(one -> one instanceof Correction.SetNote
                         || one instanceof ChoosePlays
+                        || one instanceof LinkPerson
                         || one instanceof Correction.PhotoEdit)) {
             new StoredLife(connection, shard, shown).follow(corrections);
         }

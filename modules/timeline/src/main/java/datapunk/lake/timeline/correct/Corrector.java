@@ -9,6 +9,7 @@ import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
@@ -93,6 +94,7 @@ public final class Corrector {
                     PreferPayload _,
                     DisableMode _,
                     ChoosePlays _,
+                    LinkPerson _,
                     SetNote _,
                     ExcludePoints _ -> {}
             case Correction.PhotoEdit _ -> {}

@@ -2,7 +2,9 @@ package datapunk.lake.bus.store.correction;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.Position;
@@ -68,6 +70,23 @@ final class CorrectionFields {
         }
         throw malformed(
                 "profiles must be a list of up to " + MOST_PROFILES + " names, and previews must be true or false.");
+    }
+
+    static LinkPerson readPersonLink(JsonObject json, boolean isSame) {
+        PersonId person = readPersonId(json, "person");
+        PersonId other = readPersonId(json, "other");
+        if (other.equals(person) || other.equals(PersonId.ME)) {
+            throw malformed("other must differ from person, and cannot be me.");
+        }
+        return new LinkPerson(person.text(), other.text(), isSame);
+    }
+
+    private static PersonId readPersonId(JsonObject json, String name) {
+        return PersonId.parse(json.getValue(name) instanceof String text ? text : "")
+                .orElseThrow(
+                        () -> malformed(name + " must be a contact's ID, an email address, a phone number or a name"
+                                + " with its source, such as whatsapp:Ida Brandt, of at most " + PersonId.MAX_LENGTH
+                                + " characters."));
     }
 
     static int radius(JsonObject json) {

@@ -28,6 +28,7 @@ import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MovePhoto;
 import datapunk.lake.model.correction.Correction.MoveStay;
@@ -88,6 +89,10 @@ public final class CorrectionJson {
             case SetMode set -> of(set);
             case ChoosePlays(List<String> profiles, boolean previews) ->
                 kind("choose-plays").put("profiles", new JsonArray(profiles)).put("previews", previews);
+            case LinkPerson(String person, String other, boolean isSame) ->
+                kind(isSame ? "link-person" : "unlink-person")
+                        .put("person", person)
+                        .put("other", other);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
@@ -219,6 +224,8 @@ public final class CorrectionJson {
             }
             case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json), modeDetail(json));
             case "choose-plays" -> CorrectionFields.readPlayChoice(json);
+            case "link-person" -> CorrectionFields.readPersonLink(json, true);
+            case "unlink-person" -> CorrectionFields.readPersonLink(json, false);
             case "disable-mode" -> disableMode(json);
             case "set-note" -> new SetNote(subject(json), note(json));
             case "retime-photo" -> new RetimePhoto(CorrectionFields.photo(json), CorrectionFields.localTime(json));
@@ -229,7 +236,8 @@ public final class CorrectionJson {
             default ->
                 throw malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
                         + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
-                        + " retime-photo, move-photo, choose-plays, prefer-payload or delete.");
+                        + " retime-photo, move-photo, choose-plays, link-person, unlink-person, prefer-payload"
+                        + " or delete.");
         };
     }
 

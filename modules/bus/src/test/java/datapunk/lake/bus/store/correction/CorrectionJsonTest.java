@@ -51,6 +51,7 @@ class CorrectionJsonTest {
                 new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9)), Optional.of("")),
                 new Delete(5, 9),
                 new DisableMode("ferry"),
+                new Correction.LinkPerson("me", "whatsapp:Ida Brandt", false),
                 new ChoosePlays(List.of("Ada"), true),
                 new Correction.RetimePhoto("A".repeat(32), LocalDateTime.of(1955, 1, 2, 3, 4)),
                 new Correction.MovePhoto("A".repeat(32), 1, 2),
@@ -75,6 +76,16 @@ class CorrectionJsonTest {
         var json =
                 JsonObject.of("kind", "set-mode", "at", "2020-01-01T00:00:00Z", "mode", "car", "mode_detail", "tram");
         assertTrue(problem(json.encode()).contains("one of taxi, motorcycle for the mode car"));
+    }
+
+    @Test
+    void aLinkStoresCanonicalIds() {
+        var json = JsonObject.of("kind", "link-person", "person", "Ida@Example.org", "other", "+49 (170) 12-34");
+        assertEquals(new Correction.LinkPerson("ida@example.org", "+491701234", true), CorrectionJson.read(json));
+        for (String other :
+                List.of("Ida", "", "me", "ida@example.org", "sms:a\0", "sms:\ud800", "sms:" + "a".repeat(200))) {
+            assertThrows(FaultException.class, () -> CorrectionJson.read(json.put("other", other)), other);
+        }
     }
 
     private static String problem(String json) {
