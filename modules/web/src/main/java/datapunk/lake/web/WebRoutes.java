@@ -65,6 +65,7 @@ import datapunk.lake.web.receive.MappingRoute;
 import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.search.McpRoute;
+import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.shards.KnownShards;
 import datapunk.lake.web.shards.MoveRoutes;
@@ -244,6 +245,7 @@ final class WebRoutes {
             router.get(path).handler(SignInHandler::admitKeys);
         }
         router.post("/api/search").handler(SignInHandler::admitKeys);
+        PeopleRoutes.admitKeys(router);
         router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);
@@ -255,6 +257,7 @@ final class WebRoutes {
         QuestionRoutes.add(router, answers);
         ListeningRoute.add(router, bus, answers);
         GalleryRoutes.add(router, bus, answers);
+        new PeopleRoutes(bus).add(router);
         MailRoutes.add(router, bus);
         ChatRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);

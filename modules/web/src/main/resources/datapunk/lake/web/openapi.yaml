@@ -1306,6 +1306,7 @@ paths:
         - {name: zone, in: query, description: Time zone for dates in `q` and in the counts., schema: {type: string, default: UTC}}
         - {name: kind, in: query, description: 'Comma-separated kinds of results, such as `message`, or kinds of data, such as `web`.', schema: {type: string}}
         - {name: person, in: query, description: Part of a name or address., schema: {type: string}}
+        - {name: linked, in: query, description: 'If true, `person` may be any `PersonId`, and a contact''s full name means that person in all sources, without namesakes.', schema: {type: boolean, default: false}}
         - {name: place, in: query, description: 'A country, region, town or named place where you were at the time.', schema: {type: string}}
         - {name: like, in: query, description: 'The ID of a result, to find similar ones.', schema: {type: string}}
         - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
@@ -1356,6 +1357,7 @@ paths:
         - {name: label, in: query, description: 'A Gmail label.', schema: {type: string}}
         - {name: junk, in: query, description: 'If false, spam and trash are left out, unless that is the `label`.', schema: {type: boolean, default: true}}
         - {name: person, in: query, description: 'An email address, or the ID of a contact.', schema: {type: string}}
+        - {name: linked, in: query, description: 'If true, `person` is resolved as in `/api/people/{id}/aliases`, and all of those aliases count.', schema: {type: boolean, default: false}}
         - {name: from, in: query, description: 'A UTC date or a timestamp.', schema: {type: string}}
         - {name: to, in: query, description: 'The exclusive end of the period.', schema: {type: string}}
         - {name: after, in: query, description: 'The `next` of the previous page.', schema: {type: string}}
@@ -1482,6 +1484,7 @@ paths:
         - {name: q, in: query, description: 'Words that the title, the name of the contact or the addresses must contain.', schema: {type: string}}
         - {name: service, in: query, description: 'Only the conversations of this service.', schema: {type: string}}
         - {name: person, in: query, description: 'Only those linked to a person: the ID of a contact, a phone number or an email address.', schema: {type: string}}
+        - {name: linked, in: query, description: 'If true, `person` is resolved as in `/api/people/{id}/aliases`, and all of those aliases count.', schema: {type: boolean, default: false}}
         - {name: offset, in: query, description: 'The number of conversations to skip.', schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, description: 'The number of conversations.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
       responses:
@@ -1550,7 +1553,13 @@ paths:
       operationId: people
       x-access: member
       summary: List contacts by name. Cards of the same person are merged.
+      description: |
+        With `linked=true`, the response is a `PeoplePage`, and read-only API keys are accepted. A key gets only the
+        people, dates and counts from the data that it may read.
       parameters:
+        - {name: linked, in: query, description: 'Whether to join all sources, and to add people without a card whom you have written to or called.', schema: {type: boolean, default: false}}
+        - {name: sort, in: query, description: 'Only with `linked=true`. The default is `name`.', schema: {type: string, enum: [name, recent, frequent]}}
+        - {name: zone, in: query, description: 'Your time zone, for `linked=true`.', schema: {type: string, default: UTC}}
         - {name: q, in: query, description: 'Words that the names, addresses or details must contain.', schema: {type: string}}
         - {name: offset, in: query, description: 'The number of contacts to skip.', schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, description: 'The number of contacts.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
@@ -1559,7 +1568,10 @@ paths:
           description: A page of contacts.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/People'}
+              schema:
+                anyOf:
+                  - {$ref: '#/components/schemas/People'}
+                  - {$ref: '#/components/schemas/PeoplePage'}
         default: {$ref: '#/components/responses/Problem'}
   /api/people/{id}:
     get:
@@ -1577,6 +1589,44 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/people/{id}/aliases:
+    get:
+      tags: [search]
+      operationId: personAliases
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Get a person's names, addresses and numbers.
+      description: |
+        Fails with `person-unknown` or `person-ambiguous` unless `id` means exactly one person. To change the aliases,
+        add the correction `link-person` or `unlink-person`.
+      parameters:
+        - {name: id, in: path, required: true, description: 'A `PersonId`, or a name that only one person has.', schema: {type: string}}
+      responses:
+        '200':
+          description: The person, as far as the caller may read their records.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkedPerson'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/people/{id}/history:
+    get:
+      tags: [search]
+      operationId: personHistory
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Get a person with the dates and counts of their records in all sources.
+      description: |
+        To list the records themselves, use `/api/search?person=ID&linked=true&sort=newest`.
+      parameters:
+        - {name: id, in: path, required: true, description: 'A `PersonId`, or a name that only one person has.', schema: {type: string}}
+        - {name: zone, in: query, description: 'The time zone in which years are counted.', schema: {type: string, default: UTC}}
+      responses:
+        '200':
+          description: The person, as far as the caller may read their records.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PersonHistory'}
         default: {$ref: '#/components/responses/Problem'}
   /api/search/status:
     get:
@@ -6973,6 +7023,8 @@ components:
           `first_day` and `last_day`.
         - `retime-photo`: `photo`, `local_time`.
         - `move-photo`: `photo`, `lon`, `lat`. It is refused with `photo-in-deleted-period` if the photo is in one.
+        - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
+          override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
         - `delete`: `start`, `end`.
 
         `delete` must be sent on its own. It permanently deletes all location records in the period. Photos and other
@@ -6985,7 +7037,9 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person]
+        person: {$ref: '#/components/schemas/PersonId'}
+        other: {$ref: '#/components/schemas/PersonId'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
         previews: {type: boolean, default: false}
         photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
@@ -8311,6 +8365,108 @@ components:
             properties:
               service: {type: string}
               conversations: {type: integer}
+    PersonId:
+      type: string
+      maxLength: 200
+      description: |
+        The ID of a contact, `me`, an email address, a phone number, or a name after its source, such as
+        `whatsapp:Ida Brandt`. The source is a chat service, `photos` or `calendar`.
+    PeoplePage:
+      type: object
+      required: [people, total, indexing]
+      properties:
+        people: {type: array, items: {$ref: '#/components/schemas/ListedPerson'}}
+        total: {type: integer}
+        indexing: {type: boolean, description: 'Whether recent changes are still missing.'}
+    ListedPerson:
+      type: object
+      required: [id, name, addresses, hasCard, records, first, last]
+      properties:
+        id: {$ref: '#/components/schemas/PersonId'}
+        name: {type: string}
+        addresses: {type: array, items: {type: string}}
+        hasCard: {type: boolean}
+        records: {type: integer}
+        first: {type: [string, 'null'], format: date-time}
+        last: {type: [string, 'null'], format: date-time}
+    LinkedPerson:
+      type: object
+      required: [id, name, contacts, aliases, suggestions]
+      properties:
+        id: {$ref: '#/components/schemas/PersonId'}
+        name: {type: string}
+        contacts: {type: array, items: {$ref: '#/components/schemas/Alias'}, description: 'More than one if you have merged them.'}
+        aliases: {type: array, items: {$ref: '#/components/schemas/Alias'}, description: 'Those that occur in records, the most frequent first.'}
+        suggestions: {type: array, items: {$ref: '#/components/schemas/Alias'}, description: 'These do not count until you link them.'}
+    Alias:
+      type: object
+      description: An email address, a phone number, a name in one source, or a contact.
+      required: [id, type, name, sources, records, reason]
+      properties:
+        id: {$ref: '#/components/schemas/PersonId'}
+        type: {type: string, enum: [me, contact, email, phone, name]}
+        name: {type: string, description: 'The name in most of its records. It may be empty.'}
+        sources: {type: array, items: {type: string}, description: '`email`, `calendar`, `photos` or chat services.'}
+        records: {type: integer}
+        reason:
+          type: string
+          enum: [self, card, name, edit, sent, frequent, first_name]
+          description: |
+            - `self`: it is the person's own ID, or another spelling of that number.
+            - `card`: a contact card has the address or number.
+            - `name`: the full name is the same.
+            - `edit`: you have linked it.
+            - `sent`: an export says that you have sent messages under it.
+            - `frequent`: it is the most frequent address of a mailbox without labels.
+            - `first_name`: only the first name is the same.
+    PersonHistory:
+      description: Cancelled and future appointments count as records, but not as the first or last contact.
+      allOf:
+        - {$ref: '#/components/schemas/LinkedPerson'}
+        - type: object
+          required: [records, first, last, kinds, years, trips, places, indexing]
+          properties:
+            records: {type: integer}
+            first: {type: [string, 'null'], format: date-time}
+            last: {type: [string, 'null'], format: date-time}
+            kinds: {type: array, items: {$ref: '#/components/schemas/KindTotal'}}
+            years: {type: array, items: {$ref: '#/components/schemas/YearTotal'}, description: 'Only years with records, ascending.'}
+            trips: {type: array, items: {$ref: '#/components/schemas/PhotoTrip'}, description: 'Newest first.'}
+            places: {type: array, items: {$ref: '#/components/schemas/PhotoPlace'}, description: 'The most frequent first.'}
+            indexing: {type: boolean, description: 'Whether recent changes are still missing.'}
+    KindTotal:
+      type: object
+      required: [kind, records, sent, received, first, last]
+      properties:
+        kind: {type: string, description: '`message`, `chat`, `call`, `event` or `media`.'}
+        records: {type: integer}
+        sent: {type: integer, description: 'From you to the person.'}
+        received: {type: integer, description: 'From the person.'}
+        first: {type: [string, 'null'], format: date-time}
+        last: {type: [string, 'null'], format: date-time}
+    YearTotal:
+      type: object
+      required: [year, kinds]
+      properties:
+        year: {type: integer}
+        kinds: {type: object, additionalProperties: {type: integer}, description: 'The number of records by kind.'}
+    PhotoTrip:
+      type: object
+      description: A trip with photos of a person. Both days are included.
+      required: [from, to, title, photos]
+      properties:
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        title: {type: string}
+        photos: {type: integer}
+    PhotoPlace:
+      type: object
+      description: A town with photos of a person.
+      required: [town, country, photos]
+      properties:
+        town: {type: string}
+        country: {type: string, description: 'The ISO code.'}
+        photos: {type: integer}
     Person:
       type: object
       required: [id, name, addresses, cards, appointments, moreAppointments]

@@ -32,7 +32,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Where a read-only API key is accepted, with a fake store. */
 class KeyVerticleTest {
     private static final Set<String> READ_ONLY = Set.of(
-            "GET /api/search", "POST /api/search", "GET /api/search/record", "GET /api/search/status", "POST /mcp");
+            "GET /api/search",
+            "POST /api/search",
+            "GET /api/search/record",
+            "GET /api/search/status",
+            "GET /api/people/{id}/aliases",
+            "GET /api/people/{id}/history",
+            "POST /mcp");
 
     private final Map<String, KeyApi.ApiKey> keys = new ConcurrentHashMap<>();
 

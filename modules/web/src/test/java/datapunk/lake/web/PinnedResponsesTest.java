@@ -15,6 +15,7 @@ import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.SessionApi;
@@ -66,6 +67,7 @@ class PinnedResponsesTest {
             KeyApi.class,
             MediaApi.class,
             MonitorApi.class,
+            PeopleApi.class,
             PurgeApi.class,
             RemovalApi.class,
             SearchApi.class,
