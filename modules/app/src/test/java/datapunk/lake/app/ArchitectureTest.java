@@ -123,7 +123,7 @@ class ArchitectureTest {
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS = List.of(
-            "web", "shards", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache",
+            "web", "shards", "alerts", "cluster", "indexes", "search", "mail", "media", "immich", "ingest", "cache",
             "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");

@@ -6,6 +6,7 @@ import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.mail.ChatApi;
+import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.store.StoreApi;
@@ -83,6 +84,8 @@ final class MailVerticle extends VerticleBase {
                 request -> indexed(index, request.owner(), () -> people.listCorrespondents(request)));
         bus.answer(MailApi.PERSON, request -> json(request.owner(), () -> secrets.mask(people.read(request))));
 
+        bus.answer(
+                ContactApi.READ, request -> withinBudget(request.owner(), _ -> people.readContacts(request.owner())));
         var chats = new Chats(database.pool(vertx, Purpose.MAIL, CHAT_CONNECTIONS), people);
         bus.answer(ChatApi.CONVERSATIONS, request -> json(request.owner(), () -> secrets.mask(chats.list(request))));
         bus.answer(ChatApi.CONVERSATION, request -> json(request.owner(), () -> secrets.mask(chats.read(request))));

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.search.index.AccountIndex;
 import datapunk.lake.search.index.Feed;
+import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.vector.AccountVectors;
 import datapunk.lake.search.vector.Embedder;
 import datapunk.lake.search.vector.EmbeddingUpdate;
@@ -35,7 +36,7 @@ final class Accounts {
     private final Map<Owner, Account> accounts = new ConcurrentHashMap<>();
 
     /** What search has of one account. */
-    record Account(AccountIndex index, AccountVectors vectors) {}
+    record Account(AccountIndex index, AccountVectors vectors, RosterCache rosters) {}
 
     Accounts(Bus bus, Function<Owner, VectorRows> rows, Path folder, Embedder embedder, Consumer<Owner> requestUpdate) {
         this.bus = bus;
@@ -50,7 +51,8 @@ final class Accounts {
                 owner,
                 _ -> new Account(
                         new AccountIndex(new Feed(bus, owner), folder(owner), () -> requestUpdate.accept(owner)),
-                        new AccountVectors(rows.apply(owner), embedder.dimensions())));
+                        new AccountVectors(rows.apply(owner), embedder.dimensions()),
+                        new RosterCache()));
     }
 
     EmbeddingUpdate embeddingUpdate(Owner owner) {

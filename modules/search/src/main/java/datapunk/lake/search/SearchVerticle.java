@@ -7,20 +7,27 @@ import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.Accounts.Account;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.people.Roster;
+import datapunk.lake.search.people.VisibleRecords;
+import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Requests;
 import datapunk.lake.search.query.Search;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -29,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Answers the calls of {@link SearchApi} on a few threads of its own, and reports the health of search. */
+/** Answers the calls of {@link SearchApi} and {@link PeopleApi} on a few threads, and reports the health of search. */
 final class SearchVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(SearchVerticle.class.getName());
     private static final int THREADS = 4;
@@ -50,6 +57,10 @@ final class SearchVerticle extends VerticleBase {
 
     private interface Work<T> {
         T run(Account account) throws IOException;
+    }
+
+    private interface PeopleQuery<T> {
+        T run(Roster roster, VisibleRecords records) throws IOException;
     }
 
     SearchVerticle(Bus bus, Accounts accounts, Consumer<Owner> updateIndex, Consumer<Owner> updateEmbeddings) {
@@ -83,6 +94,27 @@ final class SearchVerticle extends VerticleBase {
                     account.vectors().rows().setEnabled(request.enabled());
                     return status(request.owner());
                 }));
+        bus.answer(
+                PeopleApi.LIST,
+                request -> readPeople(
+                        request.owner(),
+                        request.allowed(),
+                        request.zone(),
+                        (roster, records) -> roster.list(records, request)));
+        bus.answer(
+                PeopleApi.RESOLVE,
+                request -> readPeople(
+                        request.owner(),
+                        request.allowed(),
+                        request.zone(),
+                        (roster, records) -> roster.resolve(records, request.person())));
+        bus.answer(
+                PeopleApi.HISTORY,
+                request -> readPeople(
+                        request.owner(),
+                        request.allowed(),
+                        request.zone(),
+                        (roster, records) -> roster.readHistory(records, request)));
         vertx.setPeriodic(REPORT_MILLIS, _ -> report());
         return report().otherwiseEmpty();
     }
@@ -93,7 +125,19 @@ final class SearchVerticle extends VerticleBase {
         return submit(request.owner(), account -> {
             scope.requireOpen();
             try (IndexSnapshot snapshot = account.index().forSearch()) {
-                return new Search(request, snapshot).run(account.vectors(), accounts.embedder(), scope);
+                return new Search(request, snapshot, account.rosters())
+                        .run(account.vectors(), accounts.embedder(), scope);
+            }
+        });
+    }
+
+    private <T> Future<T> readPeople(Owner owner, Set<KindGroup> allowed, ZoneId zone, PeopleQuery<T> query) {
+        RequestScope scope = RequestScope.current();
+        return submit(owner, account -> {
+            scope.requireOpen();
+            try (IndexSnapshot snapshot = account.index().forSearch()) {
+                var records = new CallerRecords(snapshot, allowed, zone);
+                return query.run(account.rosters().read(records), records);
             }
         });
     }

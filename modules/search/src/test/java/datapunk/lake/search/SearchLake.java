@@ -14,6 +14,7 @@ import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.ingest.IngestModule;
+import datapunk.lake.mail.MailModule;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.hash.Sha256;
@@ -52,7 +53,8 @@ final class SearchLake implements AutoCloseable {
         modules = List.of(
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, new StoreConfig(database.url(), 2, true, StoreConfig.LocalFiles.NONE)),
-                new IngestModule(vertx, bus, data.resolve("tmp"), () -> Long.MAX_VALUE));
+                new IngestModule(vertx, bus, data.resolve("tmp"), () -> Long.MAX_VALUE),
+                new MailModule(vertx, bus, database.url(), false));
         modules.forEach(module -> module.start().await());
         bus.subscribe(IngestApi.FINISHED, event -> finished.add(event.ledger()));
         startSearch(meaning, "");

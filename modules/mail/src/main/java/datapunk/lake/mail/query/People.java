@@ -1,12 +1,14 @@
 package datapunk.lake.mail.query;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.mail.header.LabelRole;
 import datapunk.lake.mail.header.Mailbox;
 import datapunk.lake.mail.header.StoredHeaders;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.pg.Queries;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,6 +47,16 @@ public final class People {
     /** The contacts by their phone numbers and email addresses. */
     public AddressBook readAddressBook(Owner owner) {
         return new AddressBook(directories.read(owner));
+    }
+
+    /** The contacts, and the user's links between people. */
+    public ContactApi.Contacts readContacts(Owner owner) {
+        List<LinkPerson> links = queries.list(
+                        "person_links",
+                        row -> new LinkPerson(row.getString(0), row.getString(1), row.getBoolean(2)),
+                        owner.shard())
+                .await();
+        return new ContactApi.Contacts(new DirectoryIndex(directories.read(owner)), links);
     }
 
     /** Accepts the texts that contain all words of a query, in any case and with any accents. */

@@ -14,11 +14,14 @@ import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.SortedSetDocValues;
 import org.apache.lucene.util.BytesRef;
+import org.jspecify.annotations.Nullable;
 
 /** The doc values of one segment: what filters, counts and sorting need. Documents are visited in ascending order. */
 public final class Columns {
     static final String VERSION = "version";
+    static final String PARTICIPANTS = "participants";
 
     private static final String TIME = "time";
     private static final String FLAGS = "flags";
@@ -36,11 +39,14 @@ public final class Columns {
     private final NumericDocValues versions;
     private final NumericDocValues texts;
     private final BinaryDocValues keys;
+    private final LeafReader segment;
+    private @Nullable SortedSetDocValues participants;
     private int doc = -1;
     private int docFlags;
 
     /** The values of a segment, positioned before its first document. */
     public Columns(LeafReader segment) throws IOException {
+        this.segment = segment;
         times = DocValues.getNumeric(segment, TIME);
         flags = DocValues.getNumeric(segment, FLAGS);
         cells = DocValues.getNumeric(segment, CELL);
@@ -115,6 +121,15 @@ public final class Columns {
         BytesRef value = keys.binaryValue();
         ByteBuffer bytes = ByteBuffer.wrap(value.bytes, value.offset, value.length);
         return new ItemKey(bytes.getInt(), bytes.getInt(), value(times), new UUID(bytes.getLong(), bytes.getLong()));
+    }
+
+    /** The {@link Participant}s of a document that has some. The object is the same for the whole segment. */
+    public SortedSetDocValues participants() throws IOException {
+        if (participants == null) {
+            participants = DocValues.getSortedSet(segment, PARTICIPANTS);
+        }
+        participants.advanceExact(doc);
+        return participants;
     }
 
     private long value(NumericDocValues column) throws IOException {

@@ -36,8 +36,9 @@ public final class DerivedRecords {
      * A record in the form of an item. A place, and a note on one, has its ID and position in 1e-7 degrees.
      *
      * @param stops the gazetteer cells of a trip's towns
+     * @param days how many days a trip has, or 0
      */
-    public record Derived(FeedItem item, String placeId, int lon, int lat, List<Long> stops) {
+    public record Derived(FeedItem item, String placeId, int lon, int lat, List<Long> stops, int days) {
         /** The record as it is indexed. Labels such as "Place 2 in Kyoto" must not all match the word "place". */
         FeedItem indexed() {
             Texts texts = item.texts();
@@ -138,7 +139,8 @@ public final class DerivedRecords {
         List<Long> cells = visited.stream()
                 .map(town -> cell(coordinate(town, "lon"), coordinate(town, "lat")))
                 .toList();
-        return new Derived(whole.item(), "", whole.lon(), whole.lat(), cells);
+        int days = (int) ((midnight(trip.getString("to")) - midnight(trip.getString("from"))) / Fix.DAY) + 1;
+        return new Derived(whole.item(), "", whole.lon(), whole.lat(), cells, days);
     }
 
     /** The German name of a town, if it has one of its own. */
@@ -167,7 +169,7 @@ public final class DerivedRecords {
                 cell,
                 cell,
                 false);
-        return new Derived(item, placeId, lon, lat, List.of());
+        return new Derived(item, placeId, lon, lat, List.of(), 0);
     }
 
     /** The gazetteer cell of a position in 1e-7 degrees. */

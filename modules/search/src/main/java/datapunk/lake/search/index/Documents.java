@@ -1,6 +1,7 @@
 package datapunk.lake.search.index;
 
 import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
@@ -15,18 +16,22 @@ import datapunk.lake.search.text.Stems;
 import datapunk.lake.search.text.Tokens;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
+import org.apache.lucene.document.SortedSetDocValuesField;
 import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.IndexOptions;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.search.FieldExistsQuery;
 import org.apache.lucene.search.PrefixQuery;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.util.BytesRef;
 
 /**
@@ -43,6 +48,12 @@ public final class Documents {
     /** The words of names and addresses, with positions. */
     public static final String PEOPLE = "people";
 
+    /** The whole alias of each {@link Participant}. */
+    public static final String ALIASES = "aliases";
+
+    /** The records that have a {@link Participant}. */
+    public static final Query WITH_PARTICIPANTS = new FieldExistsQuery(Columns.PARTICIPANTS);
+
     /** The whole names of the town, region and country in which a photo was taken. */
     public static final String AREAS = "areas";
 
@@ -56,7 +67,7 @@ public final class Documents {
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "6 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "7 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
 
@@ -78,6 +89,13 @@ public final class Documents {
     public static Query ofStream(int stream) {
         return new PrefixQuery(
                 new Term(DAY, new BytesRef(ByteBuffer.allocate(4).putInt(stream).array())));
+    }
+
+    /** The records in which one of some aliases takes part. */
+    public static Query ofAliases(Collection<PersonId> aliases) {
+        return new TermInSetQuery(
+                ALIASES,
+                aliases.stream().map(alias -> new BytesRef(alias.text())).toList());
     }
 
     /** The text of a record that is embedded; empty for names, numbers and other records without prose. */
@@ -138,6 +156,10 @@ public final class Documents {
             fields.add(subject);
         }
         addTags(fields, item.tags());
+        for (Participant participant : ParticipantReader.read(item)) {
+            fields.add(new StringField(ALIASES, participant.alias().text(), Field.Store.NO));
+            fields.add(new SortedSetDocValuesField(Columns.PARTICIPANTS, participant.encode()));
+        }
         fields.add(
                 new StringField(DAY, day(item.key().stream(), item.key().day()).bytes(), Field.Store.NO));
         if (item.kind() == ObservationKind.MEDIA && item.cell() != FeedItem.NO_CELL) {

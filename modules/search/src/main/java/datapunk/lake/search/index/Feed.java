@@ -1,6 +1,7 @@
 package datapunk.lake.search.index;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
@@ -73,6 +74,10 @@ public record Feed(Bus bus, Owner owner) {
 
     FeedApi.ChatFiles listChatFiles() {
         return bus.ask(FeedApi.CHAT_FILES, new FeedApi.ReadChatFiles(owner)).await();
+    }
+
+    ContactApi.Contacts readContacts() {
+        return bus.ask(ContactApi.READ, new ContactApi.ReadContacts(owner)).await();
     }
 
     JsonObject json(Question question) throws IOException {

@@ -1,5 +1,6 @@
 package datapunk.lake.search.index;
 
+import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
@@ -20,6 +21,7 @@ import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.ReaderUtil;
+import org.jspecify.annotations.Nullable;
 
 /** All documents of an account at one moment: first the items, then the derived records. Used by one thread. */
 public final class IndexSnapshot implements Closeable {
@@ -27,6 +29,7 @@ public final class IndexSnapshot implements Closeable {
     private final IndexReader reader;
     private final List<Derived> derived;
     private final int firstDerived;
+    private final IndexReader.@Nullable CacheHelper itemsIdentity;
     private final Head head;
     private final boolean isCurrent;
 
@@ -42,6 +45,7 @@ public final class IndexSnapshot implements Closeable {
         this.reader = new MultiReader(new IndexReader[] {items, contents.reader()}, false);
         this.derived = contents.records();
         this.firstDerived = items.maxDoc();
+        this.itemsIdentity = items.getReaderCacheHelper();
         this.head = head;
         this.isCurrent = isCurrent;
     }
@@ -84,6 +88,16 @@ public final class IndexSnapshot implements Closeable {
     /** The files of chats, as the database has them now. */
     public FeedApi.ChatFiles listChatFiles() {
         return account.feed().listChatFiles();
+    }
+
+    /** The contacts and the links between people, as the database has them now. */
+    public ContactApi.Contacts readContacts() {
+        return account.feed().readContacts();
+    }
+
+    /** A value that is equal only for snapshots with the same items. */
+    public Object identifyItems() {
+        return List.of(itemsIdentity == null ? new Object() : itemsIdentity.getKey(), head.foreignStreams());
     }
 
     /** The doc values of one document. */

@@ -2,6 +2,7 @@ package datapunk.lake.search.query;
 
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.Kinds;
+import datapunk.lake.search.people.PersonFilter;
 import datapunk.lake.search.syntax.FilterParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,8 @@ import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
 
 /** The names in the data that a caller may read. */
-record KnownNames(Matcher visible, Places places, boolean showsPlaces) implements FilterParser.Names {
+record KnownNames(Matcher visible, Places places, PersonFilter persons, boolean showsPlaces)
+        implements FilterParser.Names {
     @Override
     public boolean isArea(String name) {
         return showsPlaces && places.isArea(name);
@@ -22,7 +24,11 @@ record KnownNames(Matcher visible, Places places, boolean showsPlaces) implement
 
     @Override
     public boolean isPerson(String name) {
-        return exists(visible, WordQuery.person(name));
+        try {
+            return visible.exists(persons.matchName(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

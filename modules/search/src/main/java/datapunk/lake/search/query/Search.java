@@ -14,6 +14,8 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.people.PersonFilter;
+import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.syntax.FilterParser;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.text.Highlighter;
@@ -31,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.lucene.search.MatchNoDocsQuery;
 import org.apache.lucene.search.Query;
 import org.jspecify.annotations.Nullable;
@@ -57,38 +58,44 @@ public final class Search {
     private record Plan(Mode mode, Query query, Fusion fusion, Optional<String> notice) {}
 
     /** Prepares a search that has passed {@link Requests#check}. */
-    public Search(SearchRequest request, IndexSnapshot snapshot) throws IOException {
+    public Search(SearchRequest request, IndexSnapshot snapshot, RosterCache rosters) throws IOException {
         this.request = request;
         var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
         var places = new Places(visible);
+        var persons = new PersonFilter(
+                new CallerRecords(visible), rosters, request.filters().linked());
         original = request.like().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ResultId.parse(request.like().get()).find(visible));
         if (original.isPresent()) {
             parsed = ParsedQuery.withoutFilters(firstWords(original.get()));
         } else if (request.parse()) {
-            parsed = parse(visible, places);
+            parsed = parse(visible, places, persons);
         } else {
             parsed = ParsedQuery.withoutFilters(request.text());
         }
-        List<String> people = Stream.concat(
-                        Stream.of(request.filters().person()).filter(name -> !name.isBlank()),
-                        parsed.values(ParsedQuery.PERSON).stream())
-                .toList();
+        List<Query> people = new ArrayList<>();
+        if (!request.filters().person().isBlank()) {
+            people.add(persons.matchIdOrName(request.filters().person()));
+        }
+        for (String name : parsed.values(ParsedQuery.PERSON)) {
+            people.add(persons.matchName(name));
+        }
         words = new WordQuery(parsed, people, visible, showsPlaces());
         int excluded = original.map(ResultId.Found::doc).orElse(-1);
         matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
     }
 
     /** A name is a filter only if the chosen kinds have it, and those are known after a first pass. */
-    private ParsedQuery parse(Matcher visible, Places places) {
+    private ParsedQuery parse(Matcher visible, Places places, PersonFilter persons) {
         ZonedDateTime now = ZonedDateTime.now(request.zone());
-        ParsedQuery first = FilterParser.parse(request.text(), new KnownNames(visible, places, showsPlaces()), now);
+        ParsedQuery first =
+                FilterParser.parse(request.text(), new KnownNames(visible, places, persons, showsPlaces()), now);
         if (first.values(ParsedQuery.PERSON).isEmpty()) {
             return first;
         }
         var chosen = new Matcher(visible.snapshot(), visible.filter().andKinds(request, first));
-        return FilterParser.parse(request.text(), new KnownNames(chosen, places, showsPlaces()), now);
+        return FilterParser.parse(request.text(), new KnownNames(chosen, places, persons, showsPlaces()), now);
     }
 
     /** The whole record of a result. */

@@ -65,7 +65,7 @@ final class WordQuery {
      * Builds the queries. {@code visible} has everything that the caller may read, for correcting typos. With
      * {@code showsPlaces}, the name of an area also finds the photos that were taken there.
      */
-    WordQuery(ParsedQuery query, List<String> people, Matcher visible, boolean showsPlaces) throws IOException {
+    WordQuery(ParsedQuery query, List<Query> people, Matcher visible, boolean showsPlaces) throws IOException {
         this.visible = visible;
         this.language = Language.of(Tokens.of(query.meaning()));
         this.hasText = !query.meaning().isEmpty();
@@ -77,7 +77,7 @@ final class WordQuery {
                 require(part);
             }
         }
-        people.forEach(name -> required.add(new BooleanClause(person(name), Occur.FILTER)));
+        people.forEach(person -> required.add(new BooleanClause(person, Occur.FILTER)));
         addOperator(query, ParsedQuery.SUBJECT, text -> phrase(Documents.SUBJECT, text));
         addOperator(
                 query, ParsedQuery.LABEL, label -> new TermQuery(new Term(Documents.LABELS, Tokens.normalise(label))));
@@ -93,11 +93,6 @@ final class WordQuery {
         for (Word word : telling.isEmpty() ? words : telling) {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
         }
-    }
-
-    /** The records in which a name or address has these words. */
-    static Query person(String name) {
-        return phrase(Documents.PEOPLE, name);
     }
 
     /** The records that have the words of a text in a field, in this order. */

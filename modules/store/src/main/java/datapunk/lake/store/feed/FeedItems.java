@@ -32,6 +32,7 @@ final class FeedItems {
     private static final UUID FIRST_ID = new UUID(0, 0);
     private static final int MAX_KEYS = 2_000;
     private static final int IS_CUT = 17;
+    private static final int ENVELOPE = 22;
     private static final Map<String, ObservationKind> KINDS = Arrays.stream(ObservationKind.values())
             .collect(Collectors.toMap(ObservationKind::code, Function.identity()));
 
@@ -128,13 +129,19 @@ final class FeedItems {
                 row.getBoolean(8),
                 new Texts(text(row, 9), text(row, 10), texts(row, 11), texts(row, 12), List.of()),
                 text(row, 13),
-                new FeedItem.Tags(texts(row, 18), row.getBoolean(19), row.getBoolean(21)),
+                new FeedItem.Tags(texts(row, 18), row.getBoolean(19), row.getBoolean(21), readEnvelope(row)),
                 row.getDouble(14) == null
                         ? FeedItem.NO_CELL
                         : cell((int) (row.getDouble(14) * 1e7), (int) (row.getDouble(15) * 1e7)),
                 stay == null ? FeedItem.NO_CELL : cell(stay[0], stay[1]),
                 kind == ObservationKind.WATCH
                         && Medium.of(text(row, 20)).filter(Medium::isAudio).isPresent());
+    }
+
+    private static Map<String, String> readEnvelope(Row row) {
+        return texts(row, ENVELOPE).stream()
+                .map(field -> field.split(":", 2))
+                .collect(Collectors.toMap(field -> field[0], field -> field[1], (first, _) -> first));
     }
 
     private static long cell(int lon, int lat) {

@@ -30,7 +30,14 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
        end,
        coalesce(i.attributes ? 'attachments', false),
        case when s.kind = 'watch' then coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') end,
-       (s.feed = 'ics' and upper(i.attributes ->> 'STATUS') = 'CANCELLED') is true
+       (s.feed = 'ics' and upper(i.attributes ->> 'STATUS') = 'CANCELLED') is true,
+       case when %2$s and s.kind in ('message', 'chat', 'call') and jsonb_typeof(i.attributes) = 'object' then
+           array(select lower(key) || ':' || value
+                 from jsonb_each_text(i.attributes)
+                 where value is not null and lower(key) in (
+                     'service', 'direction', 'system', 'sender', 'senderaddress', 'addresses', 'from', 'in-reply-to',
+                     'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence'))
+       end
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

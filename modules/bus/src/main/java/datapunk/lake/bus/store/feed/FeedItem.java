@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The version of an item that the lake shows.
@@ -33,10 +34,14 @@ public record FeedItem(
     /** The position is unknown. */
     public static final long NO_CELL = -1;
 
-    /** The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled. */
-    public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled) {
+    /**
+     * The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled.
+     *
+     * @param envelope the attributes that say who sent a message and how, by their names in lower case
+     */
+    public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled, Map<String, String> envelope) {
         /** No labels and no attachment. */
-        public static final Tags NONE = new Tags(List.of(), false, false);
+        public static final Tags NONE = new Tags(List.of(), false, false, Map.of());
 
         public Tags {
             labels = List.copyOf(labels);

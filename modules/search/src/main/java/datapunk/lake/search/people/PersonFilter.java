@@ -1,0 +1,81 @@
+package datapunk.lake.search.people;
+
+import datapunk.lake.bus.search.LinkedPerson.Reason;
+import datapunk.lake.bus.store.PersonId;
+import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.text.Tokens;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.PhraseQuery;
+import org.apache.lucene.search.Query;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the people that a search names into queries. The roster is read only if there are any. For one search. */
+public final class PersonFilter {
+    private final VisibleRecords records;
+    private final RosterCache rosters;
+    private final boolean isLinked;
+    private @Nullable Roster roster;
+
+    /** With {@code isLinked}, names and IDs mean people as their pages show them. */
+    public PersonFilter(VisibleRecords records, RosterCache rosters, boolean isLinked) {
+        this.records = records;
+        this.rosters = rosters;
+        this.isLinked = isLinked;
+    }
+
+    /** The records of the person with an ID, or else those that {@link #matchName} finds. */
+    public Query matchIdOrName(String text) throws IOException {
+        boolean isId = PersonId.parse(text)
+                .filter(id -> isLinked || id.type() == PersonId.Type.CONTACT)
+                .isPresent();
+        return isId ? Documents.ofAliases(listAliases(readRoster().require(records, text))) : matchName(text);
+    }
+
+    /** The records in which a name or address has these words, and the records of the contacts whose name has them. */
+    public Query matchName(String text) throws IOException {
+        Query words = new PhraseQuery(Documents.PEOPLE, Tokens.sequence(text).toArray(String[]::new));
+        if (!records.hasContacts()) {
+            return words;
+        }
+        Roster all = readRoster();
+        String name = PersonNames.fold(text);
+        Set<PersonId> exact = all.contacts().findByName(text);
+        boolean isOnePerson = isLinked && exact.size() == 1 && PersonNames.isFull(text);
+        List<PersonId> aliases = all.people().stream()
+                .filter(person -> isOnePerson ? exact.contains(person.id()) : isExpanded(person, name))
+                .flatMap(person -> listAliases(person).stream())
+                .toList();
+        var byWords = new BooleanQuery.Builder().add(words, Occur.FILTER);
+        // The user's own card has none of the user's messages until it is linked, so its name must still find them.
+        if (isOnePerson && !all.require(records, PersonId.ME.text()).names().contains(name)) {
+            byWords.add(Documents.WITH_PARTICIPANTS, Occur.MUST_NOT);
+        }
+        return new BooleanQuery.Builder()
+                .add(byWords.build(), Occur.SHOULD)
+                .add(Documents.ofAliases(aliases), Occur.SHOULD)
+                .build();
+    }
+
+    private boolean isExpanded(Person person, String name) {
+        return (person.hasCard() || (isLinked && person.isListed()))
+                && person.names().stream().anyMatch(one -> PersonNames.contains(one, name));
+    }
+
+    private List<PersonId> listAliases(Person person) {
+        return person.aliases().stream()
+                .filter(link -> isLinked || link.reason() != Reason.NAME)
+                .map(link -> link.usage().id())
+                .toList();
+    }
+
+    private Roster readRoster() throws IOException {
+        if (roster == null) {
+            roster = rosters.read(records);
+        }
+        return roster;
+    }
+}

@@ -1,0 +1,34 @@
+package datapunk.lake.search.people;
+
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.IndexSnapshot;
+import java.io.IOException;
+import java.util.UUID;
+import org.apache.lucene.search.Query;
+
+/** The records that one caller may read. Everything about people is derived from them alone. */
+public interface VisibleRecords {
+    /** Receives documents. */
+    interface Visitor {
+        /** Receives one. */
+        void visit(Columns document) throws IOException;
+    }
+
+    /** The index, including what the caller may not read. */
+    IndexSnapshot snapshot();
+
+    /** The offset of the caller's zone in milliseconds. */
+    long offset();
+
+    /** A value that is equal for callers who may read the same. */
+    Object identifyRights();
+
+    /** Whether the caller may read the address book. */
+    boolean hasContacts();
+
+    /** Whether the caller may read a card of the address book, which could have come with a chat. */
+    boolean hasCard(UUID card);
+
+    /** Visits the readable documents that match. */
+    void forEach(Query query, Visitor visitor) throws IOException;
+}
