@@ -12,6 +12,11 @@ final class Addresses {
     private final StringBuilder address = new StringBuilder();
     private boolean quoted;
     private boolean hasAddress;
+    private int innerComments;
+
+    /** Whether comments can be nested. Otherwise, a stray parenthesis would swallow the other people. */
+    private boolean isBalanced;
+
     /** Whether a comma ends somebody here, and does not only stand between a family name and a first name. */
     private boolean isComplete;
 
@@ -27,6 +32,8 @@ final class Addresses {
     /** Each as name and address, or as what there is of them. @param header one character for each byte (ISO 8859-1) */
     static List<String> parse(String header, TextDecoder decoder) {
         var addresses = new Addresses(decoder);
+        addresses.isBalanced =
+                header.chars().map(c -> c == '(' ? 1 : c == ')' ? -1 : 0).sum() == 0;
         for (int i = 0; i < header.length(); i++) {
             char c = header.charAt(i);
             if (c == '\\' && i + 1 < header.length()) {
@@ -46,6 +53,9 @@ final class Addresses {
             part.append(c);
         } else if (c == '(' && part == name) {
             part = comment;
+        } else if (isBalanced && part == comment && (c == '(' || (c == ')' && innerComments > 0))) {
+            innerComments += c == '(' ? 1 : -1;
+            comment.append(c);
         } else if (c == ')' && part == comment || c == '>' && part == address) {
             part = name;
         } else if (c == '<' && part == name) {

@@ -60,6 +60,14 @@ final class MboxReaderTest {
     }
 
     @Test
+    void aNestedCommentIsNoPartOfAnAddress() {
+        ItemRecord mail = mail("To: a@example.org (Ann (work))\nCc: b@example.org (Bo :-( ), c@example.org\n\nHi\n");
+        assertEquals(
+                List.of("Ann (work) <a@example.org>", "Bo :-( <b@example.org>", "c@example.org"),
+                mail.texts().people());
+    }
+
+    @Test
     void aMailBeginsOnlyAfterAnEmptyLineAndWithADate() {
         CollectingSink sink = read(SEPARATOR
                 + "Subject: a\n\nHello\nFrom jan@example.org Fri Mar  1 18:30:05 2024\n\nFrom Monday on we are closed.\n\n"
