@@ -155,7 +155,7 @@ class PersonResolutionIT {
                 files.writeEmails(
                         FROM_USER
                                 + "To: Ida Brandt <ida@example.org>, news@example.com, talk@example.net, no-reply@example.com",
-                        "From: Ida Brandt <ida@example.org>\nTo: talk@example.net\nList-Post: <mailto:talk@example.net>\nPrecedence: bulk",
+                        "From: Ida Brandt <ida@example.org>\nTo: talk@example.net\nList-Post: <mailto:talk@lists.example.net>\nPrecedence: bulk",
                         "From: Shop <news@example.com>\nlist-unsubscribe: <https://example.com>",
                         "From: Stranger <who@example.com>\nTo: jan@example.org",
                         "From: work@example.org\nSender: relay@example.org\nTo: Boss <boss@example.org>"),
@@ -178,6 +178,25 @@ class PersonResolutionIT {
         link("me", "jan@example.org", false);
         load(files.writeCards("Thomas Berg\nTEL:0151 12345678"));
         assertEquals(List.of("Boss 1", "Thomas Berg 5"), list(Order.NAME));
+    }
+
+    @Test
+    void aMemberWhoseAddressHasTheNameOfAListIsAPerson() throws Exception {
+        String list = "\nList-Post: <mailto:talk@example.net>";
+        load(files.writeEmails(
+                FROM_USER + "To: talk@example.net, talk@ida.example" + list,
+                "From: Ida <talk@ida.example>" + list,
+                "From: Eva via Talk <talk@example.net>" + list));
+        assertEquals(List.of("Ida 2"), list(Order.NAME));
+    }
+
+    @Test
+    void searchStillFindsTheEmailsOfAContactWithoutAnAddress() throws Exception {
+        load(
+                files.writeCards("Ida Brandt"),
+                files.writeEmails("From: Ida Brandt <ida@example.org>", "From: Ida Brandt <other@example.org>"));
+        link(read("Ida Brandt").person().id(), "other@example.org", false);
+        assertEquals(Map.of("message", 1L, "contact", 1L), search("", "Ida Brandt", true));
     }
 
     @Test

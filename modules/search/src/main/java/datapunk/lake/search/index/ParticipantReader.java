@@ -53,8 +53,8 @@ final class ParticipantReader {
         for (int i = 0; i < people.size(); i++) {
             String address = extractAddress(people.get(i)).toLowerCase(Locale.ROOT);
             if (i == 0 && !get("from").isEmpty()) {
-                addMailbox(classifySender(lists), Participant.EMAIL, people.get(i));
-            } else if (lists.contains(address)) {
+                addMailbox(classifySender(address, lists), Participant.EMAIL, people.get(i));
+            } else if (lists.stream().anyMatch(list -> hasSameLocalPart(list, address))) {
                 addMailbox(Role.MAILING_LIST, Participant.EMAIL, people.get(i));
             } else if (i != 1 || !splitAddresses(get("sender")).contains(address)) {
                 addMailbox(Role.RECIPIENT, Participant.EMAIL, people.get(i));
@@ -62,10 +62,18 @@ final class ParticipantReader {
         }
     }
 
+    /** A list often has its address at several hosts. */
+    private static boolean hasSameLocalPart(String list, String address) {
+        return address.startsWith(list.substring(0, list.indexOf('@') + 1));
+    }
+
     /** Discussion lists have the headers of newsletters too, but people write their posts. */
-    private Role classifySender(List<String> lists) {
+    private Role classifySender(String address, List<String> lists) {
         if (!Collections.disjoint(SENT, item.tags().labels())) {
             return Role.USER;
+        }
+        if (lists.contains(address)) {
+            return Role.BULK_SENDER;
         }
         boolean isBulk = !get("list-unsubscribe").isEmpty() || get("precedence").equalsIgnoreCase("bulk");
         return isBulk && lists.isEmpty() && get("in-reply-to").isEmpty() ? Role.BULK_SENDER : Role.SENDER;
@@ -89,12 +97,13 @@ final class ParticipantReader {
             }
         }
         switch (get("direction")) {
-            case "in" ->
-                add(
-                        Role.SENDER,
-                        service,
-                        name.isEmpty() ? sender : name,
-                        senderAddress.isEmpty() ? address : senderAddress);
+            case "in" -> {
+                // Telegram may name a chat by the first name, and its sender in full.
+                add(Role.SENDER, service, sender, senderAddress.isEmpty() ? address : senderAddress);
+                if (!name.isEmpty()) {
+                    add(Role.SENDER, service, name, address);
+                }
+            }
             case "out" -> {
                 add(Role.USER, service, sender, "");
                 add(Role.RECIPIENT_FROM_USER, service, name, address);

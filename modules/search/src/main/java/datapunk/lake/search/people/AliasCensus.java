@@ -135,7 +135,7 @@ final class AliasCensus {
         var senders = new ParticipantScan<Participant>(
                 one -> Optional.of(one).filter(_ -> one.role().isSender() && user.contains(one.alias())));
         var recipients = new ParticipantScan<PersonId>(
-                one -> Optional.of(one.alias()).filter(_ -> one.role() == Role.RECIPIENT));
+                one -> Optional.of(one.alias()).filter(_ -> !one.role().isSender()));
         records.forEach(Documents.ofAliases(user), document -> {
             if (!senders.read(document).isEmpty()) {
                 writtenTo.addAll(recipients.read(document));

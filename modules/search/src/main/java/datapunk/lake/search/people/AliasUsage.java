@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 
 /** How the records use one alias. It does not change after {@link AliasCensus} has counted it. */
 final class AliasUsage {
-    private static final Pattern AUTOMATIC = Pattern.compile(
-            "(?:no|do.?not).?reply|unsubscribe|^mailer-daemon@|-(?:request|bounces|subscribe)@|^(?:newsletter|reply\\+)");
+    private static final Pattern AUTOMATIC =
+            Pattern.compile("(?:no|do.?not).?reply|unsubscribe|^mailer-daemon@|-(?:request|bounces|subscribe)@"
+                    + "|^(?:newsletter|reply\\+)|@rcs\\.google\\.com$");
 
     /** Shorter numbers are those of services. */
     private static final int SHORTEST_NUMBER = 7;
@@ -76,8 +77,7 @@ final class AliasUsage {
     boolean isService() {
         return switch (id.type()) {
             case EMAIL ->
-                hasRole(Role.MAILING_LIST)
-                        || (hasRole(Role.BULK_SENDER) && !hasRole(Role.SENDER))
+                ((hasRole(Role.MAILING_LIST) || hasRole(Role.BULK_SENDER)) && !hasRole(Role.SENDER))
                         || AUTOMATIC.matcher(id.text()).find();
             case PHONE -> id.text().length() < SHORTEST_NUMBER;
             default -> false;

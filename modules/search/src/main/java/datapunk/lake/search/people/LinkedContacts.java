@@ -28,8 +28,9 @@ final class LinkedContacts {
         this.entries = index.search("");
         for (LinkPerson edit : edits) {
             findCurrent(edit.person())
-                    .ifPresent(person ->
-                            findCurrent(edit.other()).ifPresent(other -> apply(person, other, edit.isSame())));
+                    .ifPresent(person -> findCurrent(edit.other())
+                            .filter(other -> !other.equals(person))
+                            .ifPresent(other -> apply(person, other, edit.isSame())));
         }
         for (ContactEntry contact : entries) {
             contact.names()
@@ -60,7 +61,7 @@ final class LinkedContacts {
         } else if (root.isAlias() && !other.isAlias()) {
             attach(root, other);
         } else if (!root.equals(findRoot(other))) {
-            attach(other, person);
+            attach(other, other.isAlias() ? person : root);
         }
     }
 
@@ -109,6 +110,13 @@ final class LinkedContacts {
         return rejections.getOrDefault(id, Set.of()).stream()
                 .map(this::findRoot)
                 .anyMatch(findRoot(person)::equals);
+    }
+
+    /** The aliases of which the user has said that they are not this person's. */
+    List<PersonId> listRejected(PersonId person) {
+        return rejections.keySet().stream()
+                .filter(id -> id.isAlias() && isRejected(id, person))
+                .toList();
     }
 
     /** The people who have a card with this ID, address or number. */

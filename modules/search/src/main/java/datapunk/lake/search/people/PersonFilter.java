@@ -7,6 +7,7 @@ import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.PhraseQuery;
@@ -44,20 +45,33 @@ public final class PersonFilter {
         Roster all = readRoster();
         String name = PersonNames.fold(text);
         Set<PersonId> exact = all.contacts().findByName(text);
-        boolean isOnePerson = isLinked && exact.size() == 1 && PersonNames.isFull(text);
-        List<PersonId> aliases = all.people().stream()
-                .filter(person -> isOnePerson ? exact.contains(person.id()) : isExpanded(person, name))
-                .flatMap(person -> listAliases(person).stream())
-                .toList();
+        List<Person> only = exact.size() == 1 && PersonNames.isFull(text)
+                ? all.find(records, exact.iterator().next())
+                : List.of();
+        Stream<Person> people =
+                only.isEmpty() ? all.people().stream().filter(person -> isExpanded(person, name)) : only.stream();
+        List<PersonId> aliases =
+                people.flatMap(person -> listAliases(person).stream()).toList();
         var byWords = new BooleanQuery.Builder().add(words, Occur.FILTER);
-        // The user's own card has none of the user's messages until it is linked, so its name must still find them.
-        if (isOnePerson && !all.require(records, PersonId.ME.text()).names().contains(name)) {
-            byWords.add(Documents.WITH_PARTICIPANTS, Occur.MUST_NOT);
+        for (Person person : only) {
+            byWords.add(matchNamesakes(person, name), Occur.MUST_NOT);
         }
         return new BooleanQuery.Builder()
                 .add(byWords.build(), Occur.SHOULD)
                 .add(Documents.ofAliases(aliases), Occur.SHOULD)
                 .build();
+    }
+
+    /**
+     * The records in which a contact's name alone does not count. If the card has no email address, or is the user's
+     * own, other records with the name are more likely to be that person's than a namesake's.
+     */
+    private Query matchNamesakes(Person person, String name) throws IOException {
+        boolean isUser =
+                readRoster().require(records, PersonId.ME.text()).names().contains(name);
+        return isLinked && !isUser && !person.listAddresses().isEmpty()
+                ? Documents.WITH_PARTICIPANTS
+                : Documents.ofAliases(readRoster().contacts().listRejected(person.id()));
     }
 
     private boolean isExpanded(Person person, String name) {
