@@ -6,6 +6,7 @@ import datapunk.lake.mcp.tool.DayTool;
 import datapunk.lake.mcp.tool.LakeView;
 import datapunk.lake.mcp.tool.ListeningTool;
 import datapunk.lake.mcp.tool.MeasurementsTool;
+import datapunk.lake.mcp.tool.PeopleTools;
 import datapunk.lake.mcp.tool.PlaceTools;
 import datapunk.lake.mcp.tool.SearchTools;
 import datapunk.lake.mcp.tool.StatisticsTool;
@@ -31,6 +32,8 @@ final class ToolCatalogue {
             SearchTools.SEARCH,
             SearchTools.RECORD,
             DayTool.TOOL,
+            PeopleTools.PEOPLE,
+            PeopleTools.PERSON,
             PlaceTools.PLACES,
             PlaceTools.VISITS,
             PlaceTools.TRIPS,

@@ -11,6 +11,8 @@ final class ToolCases {
             search | {'query':'ramen'} | {word}
             get_record | {'id':'{result}'} | The soup of {word}
             get_day | {'date':'2019-04-02'} | {word}
+            list_people | {} | {word}
+            get_person | {'id':'{person}'} | {word}
             list_places | {} | {word}
             get_visits | {'place_id':'{place}'} | {word}
             list_trips | {} | {awayTown}

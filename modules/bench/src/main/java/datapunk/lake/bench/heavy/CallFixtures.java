@@ -39,10 +39,16 @@ final class CallFixtures {
 
     /** For operations that match a pattern, the first row of this list has a suitable ID. */
     private static final Map<String, String> ID_LISTS = Map.of(
-            "/api/(entries|mail/messages)/.*", "/api/search?kind=message&q=has:attachment",
-            "/api/search/record|mcp:get_record", "/api/search?kind=document&q=the",
-            "/api/chats/messages/.*", "/api/search?kind=chat",
-            "mcp:get_visits", "/api/places");
+            "/api/(entries|mail/messages)/.*",
+            "/api/search?kind=message&q=has:attachment",
+            "/api/search/record|mcp:get_record",
+            "/api/search?kind=document&q=the",
+            "/api/chats/messages/.*",
+            "/api/search?kind=chat",
+            "mcp:get_person",
+            "/api/people?linked=true&sort=frequent",
+            "mcp:get_visits",
+            "/api/places");
 
     private final HeavyLake lake;
     private final HeavyLife life;

@@ -7,10 +7,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Function;
 
 /** Builds results from the store's responses. Fields are copied by name, so that a new one is not exposed by accident. */
 final class Results {
     private static final int MAX_TEXT = 500;
+    private static final int MAX_LISTED = 30;
 
     private Results() {}
 
@@ -32,6 +34,18 @@ final class Results {
     static void putText(JsonObject result, String name, String text) {
         if (!text.isEmpty()) {
             result.put(name, clip(text));
+        }
+    }
+
+    /** Adds the start of a list, unless it is empty, and the number of values that were left out. */
+    static <T> void putList(JsonObject result, String name, List<T> values, Function<T, ?> format) {
+        if (!values.isEmpty()) {
+            result.put(
+                    name,
+                    new JsonArray(values.stream().limit(MAX_LISTED).map(format).toList()));
+        }
+        if (values.size() > MAX_LISTED) {
+            result.put(name + "_omitted", values.size() - MAX_LISTED);
         }
     }
 

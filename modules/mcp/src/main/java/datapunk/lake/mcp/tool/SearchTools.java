@@ -19,7 +19,8 @@ public final class SearchTools {
     private static final int DEFAULT_LIMIT = 10;
     private static final int MAX_LIMIT = 50;
     private static final int PAGE_CHARACTERS = 20_000;
-    private static final int MAX_LISTED = 30;
+
+    static final String INDEXING = "Some data is still being indexed, so results may be incomplete.";
 
     /** Finds records by words, meaning and filters. */
     public static final Tool SEARCH = new Tool(
@@ -40,6 +41,10 @@ public final class SearchTools {
                             kinds(),
                             "Only these kinds of data (such as mail or web) or of records (such as web_visit). listening is the part of watch that is music, podcasts or audiobooks.")
                     .text("person", "Part of the name or address of a sender, recipient or participant.")
+                    .flag(
+                            "linked",
+                            "Whether person is an id from list_people or a contact's full name, and means that person"
+                                    + " in all sources, without namesakes. Default: false.")
                     .text(
                             "place",
                             "A country, region, town or named place where the user was at the time. Works for any"
@@ -100,7 +105,8 @@ public final class SearchTools {
                         arguments.period(zone),
                         arguments.texts("kinds"),
                         arguments.text("person").orElse(""),
-                        arguments.text("place").orElse("")),
+                        arguments.text("place").orElse(""),
+                        arguments.flag("linked", false)),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
                 zone);
         return results(view.bus().ask(SearchApi.SEARCH, request, view.request()).await(), zone);
@@ -127,7 +133,7 @@ public final class SearchTools {
                         notices.add("Searched for \"" + typo.suggestion() + "\", not \"" + typo.word() + "\"."));
         found.notice().ifPresent(notices::add);
         if (found.indexing()) {
-            notices.add("Some data is still being indexed, so results may be incomplete.");
+            notices.add(INDEXING);
         }
         if (!notices.isEmpty()) {
             result.put("notices", notices);
@@ -148,8 +154,8 @@ public final class SearchTools {
         if (found.isCancelled()) {
             result.put("cancelled", true);
         }
-        putList(result, "people", found.texts().people());
-        putList(result, "links", found.texts().links());
+        Results.putList(result, "people", found.texts().people(), Results::clip);
+        Results.putList(result, "links", found.texts().links(), Results::clip);
 
         String text = found.texts().body();
         int length = text.codePointCount(0, text.length());
@@ -160,18 +166,6 @@ public final class SearchTools {
             result.put("next_offset", to);
         }
         return result.put("text", text.substring(text.offsetByCodePoints(0, from), text.offsetByCodePoints(0, to)));
-    }
-
-    private static void putList(JsonObject result, String name, List<String> values) {
-        if (!values.isEmpty()) {
-            result.put(
-                    name,
-                    new JsonArray(
-                            values.stream().limit(MAX_LISTED).map(Results::clip).toList()));
-        }
-        if (values.size() > MAX_LISTED) {
-            result.put(name + "_omitted", values.size() - MAX_LISTED);
-        }
     }
 
     private static JsonObject hit(SearchHit hit, ZoneId zone) {
