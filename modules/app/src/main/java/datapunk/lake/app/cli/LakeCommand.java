@@ -24,6 +24,7 @@ import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.ListeningCommand;
+import datapunk.lake.app.cli.search.PeopleCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
@@ -62,6 +63,7 @@ import picocli.CommandLine.ScopeType;
             UndoCommand.class,
             RemoveCommand.class,
             SearchCommand.class,
+            PeopleCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,
             ListeningCommand.class,

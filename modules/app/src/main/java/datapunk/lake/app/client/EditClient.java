@@ -14,9 +14,17 @@ public record EditClient(LakeClient lake) {
 
     /** Adds a correction. @return its id */
     public String add(JsonObject correction) {
-        return lake.send("POST", "/api/corrections", JsonObject.of("corrections", JsonArray.of(correction)))
+        return addAll(List.of(correction)).getFirst();
+    }
+
+    /** Adds all of these corrections or none, and returns their IDs. */
+    public List<String> addAll(List<JsonObject> corrections) {
+        return lake
+                .send("POST", "/api/corrections", JsonObject.of("corrections", new JsonArray(corrections)))
                 .getJsonArray("ids")
-                .getString(0);
+                .stream()
+                .map(String.class::cast)
+                .toList();
     }
 
     /** Lists the Netflix profiles, and which of their plays are shown. */

@@ -3,6 +3,7 @@ package datapunk.lake.app.client;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,12 +13,31 @@ public record SearchClient(LakeClient lake) {
 
     /** The most played artists, tracks and shows. Parameters that are null are left out. */
     public JsonObject listening(JsonObject parameters) {
+        return get("/api/listening", parameters);
+    }
+
+    /** A page of the people of all sources. */
+    public JsonObject listPeople(JsonObject parameters) {
+        return get("/api/people", parameters.copy().put("linked", true));
+    }
+
+    /** The aliases of the person with this ID or name. */
+    public JsonObject resolvePerson(String person) {
+        return lake.send("GET", "/api/people/" + LakeClient.encoded(person) + "/aliases", null);
+    }
+
+    /** The same with the dates and counts of the person's records. */
+    public JsonObject readHistory(String person, ZoneId zone) {
+        return get("/api/people/" + LakeClient.encoded(person) + "/history", JsonObject.of("zone", zone.getId()));
+    }
+
+    private JsonObject get(String path, JsonObject parameters) {
         String query = parameters.stream()
                 .filter(parameter -> parameter.getValue() != null)
                 .map(parameter -> parameter.getKey() + "="
                         + LakeClient.encoded(parameter.getValue().toString()))
                 .collect(Collectors.joining("&"));
-        return lake.send("GET", "/api/listening?" + query, null);
+        return lake.send("GET", path + "?" + query, null);
     }
 
     /** One page of results for the parameters of {@code /api/search}. */

@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 public final class EditText {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final List<String> FIELDS = List.of(
+            "person",
+            "other",
             "photo",
             "local_time",
             "at",
@@ -70,6 +72,7 @@ public final class EditText {
                         + points.getJsonObject(0).getString("time");
             case JsonObject at -> name + " " + at.getDouble("lat") + "," + at.getDouble("lon");
             case String text when text.isEmpty() -> "deleted";
+            case String id when name.equals("person") || name.equals("other") -> name + " " + id;
             default -> name + " " + TextFormat.line(value.toString().replaceAll("\\s+", " "), VALUE_WIDTH);
         };
     }

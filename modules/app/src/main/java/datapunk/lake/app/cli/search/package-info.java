@@ -1,4 +1,4 @@
-/** The commands for searching and for read-only API keys. */
+/** The commands for searching, for people and for read-only API keys. */
 @NullMarked
 package datapunk.lake.app.cli.search;
 
