@@ -31,8 +31,8 @@ public final class ChatApi {
     /** Requests the conversations that match. */
     public record ListConversations(Owner owner, Filter filter, int offset, int limit) implements BusMessage {}
 
-    /** Conditions for a conversation. A person is the ID of a contact, an email address or a phone number. */
-    public record Filter(String query, Optional<String> service, Optional<String> person) {}
+    /** Conditions for a conversation. */
+    public record Filter(String query, Optional<String> service, Optional<PersonChoice> person) {}
 
     /** Requests a conversation. The zone decides where its months begin. */
     public record ReadConversation(Owner owner, UUID id, ZoneId zone) implements BusMessage {}

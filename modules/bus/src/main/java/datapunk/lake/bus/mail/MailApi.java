@@ -50,7 +50,7 @@ public final class MailApi {
     public record ListThreads(Owner owner, Filter filter, Optional<ItemId> after, int limit) implements BusMessage {}
 
     /** Conditions that one email must meet. Without {@code junk}, it is not spam or trash unless that is the label. */
-    public record Filter(Optional<String> label, Optional<String> person, Period period, boolean junk) {}
+    public record Filter(Optional<String> label, Optional<PersonChoice> person, Period period, boolean junk) {}
 
     /** Requests the labels. */
     public record ListLabels(Owner owner) implements BusMessage {}

@@ -2,7 +2,9 @@ package datapunk.lake.mail.chat;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.ChatApi;
+import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.mail.query.AddressBook;
 import datapunk.lake.mail.query.People;
 import datapunk.lake.mail.query.StoredEmail;
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads conversations and pages of their messages. Calls block, and return texts that are not yet masked. */
 public final class Chats {
@@ -62,7 +65,11 @@ public final class Chats {
                 .filter(one -> filter.service().map(one.service()::equals).orElse(true))
                 .filter(one -> filter.query().isEmpty() || hasWords.test(one.searchText(contacts)))
                 .filter(filter.person()
-                        .map(person -> involving(request.owner(), contacts.addressesOf(person)))
+                        .map(person -> switch (person) {
+                            case PersonChoice.ByCard(String id) -> involving(request.owner(), contacts.addressesOf(id));
+                            case PersonChoice.ByAliases(List<PersonId> aliases) ->
+                                matchAliases(request.owner(), aliases);
+                        })
                         .orElse(_ -> true))
                 .sorted(Comparator.comparingLong(
                                 (Conversation one) -> one.last().id().time())
@@ -91,6 +98,28 @@ public final class Chats {
                 .map(row -> row.getUUID(1))
                 .collect(Collectors.toSet());
         return one -> written.contains(one.id()) || one.addresses().stream().anyMatch(addresses);
+    }
+
+    /** The same for aliases. A name counts only in its own service, and only where a message has no address. */
+    private Predicate<Conversation> matchAliases(Owner owner, List<PersonId> aliases) {
+        Set<String> ids = aliases.stream().map(PersonId::text).collect(Collectors.toSet());
+        String[] names = aliases.stream()
+                .filter(alias -> alias.type() == PersonId.Type.NAME)
+                .map(alias -> alias.text().split(":", 2)[1])
+                .distinct()
+                .toArray(String[]::new);
+        Map<UUID, List<String>> senders =
+                queries.list("named_senders", row -> row, owner.shard(), names).await().stream()
+                        .collect(Collectors.groupingBy(
+                                row -> row.getUUID(1),
+                                Collectors.mapping(row -> row.getString(0), Collectors.toList())));
+        return involving(
+                        owner,
+                        address -> PersonId.parseAddress(address)
+                                .filter(id -> ids.contains(id.text()))
+                                .isPresent())
+                .or(one -> Stream.concat(one.listNames().stream(), senders.getOrDefault(one.id(), List.of()).stream())
+                        .anyMatch(name -> ids.contains(one.service() + ":" + name.strip())));
     }
 
     /** A conversation with its first message and its counts by month. */

@@ -1,5 +1,6 @@
 package datapunk.lake.mail.chat;
 
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.mail.query.AddressBook;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -10,9 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** A conversation, as its last message describes it. */
-record Conversation(UUID id, String service, String title, ChatMessage last) {
+record Conversation(UUID id, String service, String title, List<String> people, ChatMessage last) {
     /** Reads a row of {@code conversations.sql}. */
     static Conversation of(Row row) {
         ChatMessage last = ChatMessage.of(row);
@@ -20,12 +22,23 @@ record Conversation(UUID id, String service, String title, ChatMessage last) {
                 row.getUUID(8),
                 Objects.requireNonNullElse(ChatMessage.text(last.attributes(), "service"), row.getString(9)),
                 Objects.requireNonNullElse(row.getString(10), ""),
+                List.of(row.getArrayOfStrings(11)),
                 last);
     }
 
     /** The phone numbers and email addresses of the other side. */
     List<String> addresses() {
         return last.list("addresses", String.class);
+    }
+
+    /** The names in its last message, unless a phone number or an email address identifies the other side. */
+    List<String> listNames() {
+        return Stream.concat(
+                                addresses().stream(),
+                                Stream.ofNullable(ChatMessage.text(last.attributes(), "senderAddress")))
+                        .anyMatch(address -> PersonId.parseAddress(address).isPresent())
+                ? List.of()
+                : people;
     }
 
     /** The zone in which its stored times show the clock of a viewer. */

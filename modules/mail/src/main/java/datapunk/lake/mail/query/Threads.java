@@ -2,8 +2,10 @@ package datapunk.lake.mail.query;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.MailApi;
+import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.mail.header.LabelRole;
 import datapunk.lake.mail.header.MailKeys;
 import datapunk.lake.mail.header.Mailbox;
@@ -46,7 +48,7 @@ public final class Threads {
         MailApi.Filter filter = request.filter();
         Long[] label = tags(filter.label().stream().toList());
         Long[] any = filter.person()
-                .map(person -> people.addresses(request.owner(), person).stream()
+                .map(person -> listAddresses(request.owner(), person).stream()
                         .map(MailKeys::address)
                         .toArray(Long[]::new))
                 .orElse(label.length > 0 ? label : new Long[] {MailKeys.ALL});
@@ -78,6 +80,17 @@ public final class Threads {
         return new JsonObject()
                 .put("threads", new JsonArray(page))
                 .put("next", rows.size() > page.size() ? page.getLast().getString("id") : null);
+    }
+
+    private List<String> listAddresses(Owner owner, PersonChoice choice) {
+        return switch (choice) {
+            case PersonChoice.ByCard(String person) -> people.addresses(owner, person);
+            case PersonChoice.ByAliases(List<PersonId> aliases) ->
+                aliases.stream()
+                        .filter(alias -> alias.type() == PersonId.Type.EMAIL)
+                        .map(PersonId::text)
+                        .toList();
+        };
     }
 
     private static Long[] tags(List<String> labels) {

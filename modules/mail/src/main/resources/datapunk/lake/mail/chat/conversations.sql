@@ -20,7 +20,8 @@ with recursive streams as (
 )
 select distinct on (e.parent)
        mail_millis(i.t), i.id, s.kind, left(i.body, 1000), i.attributes, st_x(st_centroid(i.geom)),
-       st_y(st_centroid(i.geom)), extract(epoch from i.t_end - i.t)::float8, e.parent, s.feed, i.title
+       st_y(st_centroid(i.geom)), extract(epoch from i.t_end - i.t)::float8, e.parent, s.feed, i.title,
+       coalesce(i.people, '{}')
 from ends e
 join streams s on s.id = e.stream
 cross join lateral (

@@ -79,7 +79,8 @@ public final class Schema {
             "V064_chat_photo_times",
             "V065_item_versions",
             "V066_video_thumbnails",
-            "V067_background_items");
+            "V067_background_items",
+            "V068_sender_names");
 
     private Schema() {}
 

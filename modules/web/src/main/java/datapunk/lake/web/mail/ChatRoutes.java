@@ -5,6 +5,7 @@ import static datapunk.lake.web.mail.MailRoutes.send;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.mail.ChatApi;
+import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.web.request.Params;
 import io.vertx.ext.web.Router;
@@ -13,6 +14,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Routes for conversations and their messages. */
@@ -25,7 +27,10 @@ public final class ChatRoutes {
 
     /** Adds the routes, which need sign-in. */
     public static void add(Router router, Bus bus) {
-        router.get("/api/chats").handler(ctx -> send(ctx, bus, ChatApi.CONVERSATIONS, conversations(ctx)));
+        router.get("/api/chats")
+                .handler(ctx -> MailRoutes.choosePerson(ctx, bus, ChatRoutes::person)
+                        .map(person -> conversations(ctx, person))
+                        .onComplete(request -> send(ctx, bus, ChatApi.CONVERSATIONS, request), ctx::fail));
         router.get("/api/chats/messages/:id").handler(ctx -> {
             var request = new ChatApi.LocateMessage(owner(ctx), message("id", Params.path(ctx, "id")));
             send(ctx, bus, ChatApi.LOCATE, request);
@@ -45,12 +50,9 @@ public final class ChatRoutes {
         });
     }
 
-    private static ChatApi.ListConversations conversations(RoutingContext ctx) {
+    private static ChatApi.ListConversations conversations(RoutingContext ctx, Optional<PersonChoice> person) {
         var params = new Params(ctx.queryParams());
-        var filter = new ChatApi.Filter(
-                params.text("q").orElse(""),
-                params.text("service"),
-                params.text("person").map(ChatRoutes::person));
+        var filter = new ChatApi.Filter(params.text("q").orElse(""), params.text("service"), person);
         return new ChatApi.ListConversations(owner(ctx), filter, MailRoutes.offset(params), MailRoutes.limit(params));
     }
 

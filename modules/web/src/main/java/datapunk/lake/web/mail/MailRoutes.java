@@ -4,16 +4,22 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.mail.MailApi;
+import datapunk.lake.bus.mail.PersonChoice;
+import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
+import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** Routes for email and contacts. Responses are never cached, because threads are derived in the background. */
 public final class MailRoutes {
@@ -44,13 +50,27 @@ public final class MailRoutes {
 
     private void threads(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
-        var filter = new MailApi.Filter(
-                params.text("label"),
-                params.text("person").map(text -> person("person", text)),
-                PeriodParser.of(params),
-                params.flag("junk", true));
         Optional<ItemId> after = params.text("after").map(text -> id("after", text));
-        send(ctx, bus, MailApi.THREADS, new MailApi.ListThreads(owner(ctx), filter, after, limit(params)));
+        Future<MailApi.ListThreads> request = choosePerson(ctx, bus, text -> person("person", text))
+                .map(person -> new MailApi.Filter(
+                        params.text("label"), person, PeriodParser.of(params), params.flag("junk", true)))
+                .map(filter -> new MailApi.ListThreads(owner(ctx), filter, after, limit(params)));
+        request.onComplete(ready -> send(ctx, bus, MailApi.THREADS, ready), ctx::fail);
+    }
+
+    /** Reads {@code person}. With {@code linked}, the search module resolves it; otherwise {@code check} validates it. */
+    static Future<Optional<PersonChoice>> choosePerson(RoutingContext ctx, Bus bus, UnaryOperator<String> check) {
+        var params = new Params(ctx.queryParams());
+        Optional<String> person = params.text("person");
+        if (!params.flag("linked", false) || person.isEmpty()) {
+            return Future.succeededFuture(person.map(check).map(PersonChoice.ByCard::new));
+        }
+        var request = new PeopleApi.ReadPerson(owner(ctx), Caller.of(ctx).allowed(), person.get(), ZoneId.of("UTC"));
+        return bus.ask(PeopleApi.RESOLVE, request)
+                .map(found -> found.aliases().stream()
+                        .map(alias -> new PersonId(alias.type(), alias.id()))
+                        .toList())
+                .map(aliases -> Optional.of(new PersonChoice.ByAliases(aliases)));
     }
 
     private void message(RoutingContext ctx) {
