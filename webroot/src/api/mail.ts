@@ -1,4 +1,4 @@
-import type { ResponseOf, Schemas } from '../schema'
+import type { Schemas } from '../schema'
 import { getJson, send } from './http'
 
 export type Mailbox = Schemas['Mailbox']
@@ -7,18 +7,16 @@ export type ThreadPage = Schemas['MailThreads']
 export type LabelRole = LabelCount['role']
 export type LabelCount = Labels['counts'][number]
 export type Labels = Schemas['MailLabels']
-export type Correspondents = ResponseOf<'/api/mail/correspondents'>
 export type Email = Schemas['MailHeaders']
 export type Thread = Schemas['MailThread']
 export type Content = Schemas['MailContent']
-export type ContactRow = Schemas['ContactRow']
-export type Appointment = Schemas['SharedAppointment']
-export type Person = Schemas['Person']
 
 export interface ThreadFilter {
   label?: string | undefined
-  /** An address or the ID of a contact. */
+  /** The ID of a person. */
   person?: string | undefined
+  /** Includes all addresses that are linked to the person. */
+  linked?: string | undefined
   from?: string | undefined
   to?: string | undefined
   /** Leaves out spam and trash, unless that is the label. */
@@ -35,8 +33,6 @@ export const threads = (filter: ThreadFilter, limit: number, after: string | und
 
 export const labels = (signal: AbortSignal) => getJson<Labels>('/api/mail/labels', signal)
 
-export const correspondents = (limit: number, signal: AbortSignal) => getJson<Correspondents>(`/api/mail/correspondents?${query({ limit })}`, signal)
-
 export const thread = (id: string, signal: AbortSignal) => getJson<Thread>(`/api/mail/threads/${encodeURIComponent(id)}`, signal)
 
 /** @param images whether the HTML has the addresses of its remote images */
@@ -47,10 +43,3 @@ export async function file(id: string, part: number | null, signal?: AbortSignal
   const response = await send(`${messagePath(id)}/${part === null ? 'original' : `parts/${part}`}`, signal && { signal })
   return response.blob()
 }
-
-export const people = (q: string, limit: number, offset: number, signal: AbortSignal) =>
-  getJson<ResponseOf<'/api/people'>>(`/api/people?${query({ q, limit, offset })}`, signal)
-
-/** @param id an address or the ID of a contact */
-export const person = (id: string, limit: number, offset: number, signal: AbortSignal) =>
-  getJson<Person>(`/api/people/${encodeURIComponent(id)}?${query({ limit, offset })}`, signal)

@@ -35,7 +35,7 @@ const MAX_QUERY_STRING = 2000
 const JSON_BODY = { 'content-type': 'application/json' }
 
 export async function search(request: SearchRequest, signal: AbortSignal): Promise<SearchResponse> {
-  const given = Object.entries(request).filter(([, value]) => value !== undefined && value !== '')
+  const given = Object.entries({ ...request, linked: true }).filter(([, value]) => value !== undefined && value !== '')
   const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
   if (query.length <= MAX_QUERY_STRING) return getJson(`/api/search?${query}`, signal)
   const response = await send('/api/search', { method: 'POST', headers: JSON_BODY, body: JSON.stringify(Object.fromEntries(given)), signal })

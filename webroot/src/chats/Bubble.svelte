@@ -6,16 +6,19 @@
   import type { Message } from '../api/chats'
   import { callText, messageClock, messageDay, previewOf, senderName, shortened, statusText } from '../logic/chats'
   import { count, isoOf } from '../words/format'
+  import { linkEdit, ME, personId } from '../logic/people'
   import { formatRoute } from '../logic/url'
   import LinkedText from '../mail/LinkedText.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
+  import { correct } from '../state/corrections.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import Attachment from './Attachment.svelte'
-  import { ownNames } from './own-names.svelte'
 
   interface Props {
     message: Message
+    service: string
+    isFromUser: boolean
     showsSender: boolean
     /** A selected message is highlighted, whole, and has its actions. */
     isSelected: boolean
@@ -23,7 +26,7 @@
     onview: (id: string) => void
   }
   /** A message, a notice or a call. */
-  let { message, showsSender, isSelected, onselect, onview }: Props = $props()
+  let { message, service, isFromUser, showsSender, isSelected, onselect, onview }: Props = $props()
 
   let tools = $state<HTMLElement>()
   let isExpanded = $state(false)
@@ -31,7 +34,8 @@
   const time = $derived(messageClock(message))
   const isCall = $derived(message.kind === 'call')
   const isNotice = $derived(message.system && !isCall)
-  const isOwn = $derived(ownNames.wrote(message) && !isNotice)
+  const isOwn = $derived(isFromUser && !isNotice)
+  const senderId = $derived(personId(service, message.sender ?? ''))
   const isEmpty = $derived(!isCall && !text && !message.at && !message.locationDeleted && !message.status && !message.attachments.length)
 
   async function toggle() {
@@ -46,7 +50,7 @@
     {#if isOwn}
       <span class="visually-hidden">{w.chats.you}:</span>
     {:else if showsSender}
-      <p class="sender small">{#if message.senderContact}<a class="link" href={href('people', message.senderContact.id)}><bdi>{senderName(message)}</bdi></a>{:else}<bdi>{senderName(message)}</bdi>{/if}</p>
+      <p class="sender small"><a class="link" href={href('people', message.senderContact?.id ?? senderId)}><bdi>{senderName(message)}</bdi></a></p>
     {/if}
     {#if message.forwardedFrom}<p class="dim small">{w.chats.forwarded} <bdi>{message.forwardedFrom}</bdi></p>{/if}
     {#if message.attachments.length}<div class="attachments">{#each message.attachments as attachment, i (i)}<Attachment {attachment} {onview} />{/each}</div>{/if}
@@ -74,7 +78,7 @@
     {@const { sender, direction } = message}
     <div class="tools" bind:this={tools} data-testid="message-actions">
       <a class="button plain" href={href('day', isoOf(messageDay(message)))}>{w.search.openDay}</a>
-      {#if sender && !direction && !isNotice}<button class="button plain" title={w.chats.isMeHint} onclick={() => ownNames.toggle(sender)}>{isOwn ? w.chats.isNotMe : w.chats.isMe}</button>{/if}
+      {#if sender && !direction && !isNotice}<button class="button plain" title={w.chats.isMeHint} onclick={() => correct([linkEdit(ME, senderId, !isOwn)], isOwn ? w.people.own.removed : w.people.own.added)}>{isOwn ? w.chats.isNotMe : w.chats.isMe}</button>{/if}
       <ItemActions ids={[message.id]} title={previewOf(message)} iconsOnly ondone={() => onselect(undefined)} />
     </div>
   {/if}

@@ -12,6 +12,8 @@
 
   interface Props {
     conversation: ConversationDetails | undefined
+    /** The ID of the other person, unless it is a group. */
+    partner?: string | undefined
     /** The address of the list. */
     back: string
     /** The date of the first visible message. */
@@ -19,7 +21,7 @@
     onjump: (position: Position) => void
   }
   /** The name of a conversation, and the controls that jump within it. */
-  let { conversation, back, date, onjump }: Props = $props()
+  let { conversation, partner, back, date, onjump }: Props = $props()
 
   const MOST_ADDRESSES = 3
   let input = $state<HTMLInputElement>()
@@ -38,10 +40,10 @@
 <header>
   <a class="button plain icon tool" href={back} aria-label={w.chats.back} title={w.chats.back}><ArrowLeft size={20} strokeWidth={1.75} aria-hidden="true" /></a>
   {#if conversation}
-    {@const { contact, addresses, first, last } = conversation}
+    {@const { addresses, first, last } = conversation}
     {@const name = conversationName(conversation)}
     <div class="name">
-      <h1>{#if contact}<a class="link" href={href('people', contact.id)}><bdi>{name}</bdi></a>{:else}<bdi>{name}</bdi>{/if}</h1>
+      <h1>{#if partner}<a class="link" href={href('people', partner)}><bdi>{name}</bdi></a>{:else}<bdi>{name}</bdi>{/if}</h1>
       <p class="dim small">{[sourceName(conversation.service), countsText(conversation), ...addresses.filter((address) => !name.includes(address)).slice(0, MOST_ADDRESSES)].join(' · ')}</p>
     </div>
     <div class="jump">

@@ -6,7 +6,7 @@
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import { w } from '../words'
-  import { ownNames } from './own-names.svelte'
+  import { OwnNames } from './own-names.svelte'
 
   interface Props {
     conversations: (Conversation | ConversationDetails)[]
@@ -18,10 +18,12 @@
   /** One row for each conversation, with its latest message. The arrow keys move between them. */
   let { conversations, current, options = {} }: Props = $props()
 
+  const ownNames = new OwnNames()
+
   function authorOf(conversation: Conversation): string {
     const { last } = conversation
     if (last.kind === 'call' || last.system) return ''
-    return ownNames.wrote(last) ? w.chats.you : needsSender(last, conversation) ? senderName(last) : ''
+    return ownNames.wrote(last, conversation.service) ? w.chats.you : needsSender(last, conversation) ? senderName(last) : ''
   }
 </script>
 

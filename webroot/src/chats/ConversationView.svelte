@@ -3,6 +3,7 @@
   import type * as api from '../api/chats'
   import { continues, conversationName, messageDay, needsSender, photoOfAttachment } from '../logic/chats'
   import { fullDay, isoOf } from '../words/format'
+  import { partnerOf } from '../logic/people'
   import { formatRoute, parseRoute, type Route } from '../logic/url'
   import { listOf } from '../photos/lists.svelte'
   import { viewer } from '../photos/viewer.svelte'
@@ -11,6 +12,7 @@
   import { w } from '../words'
   import Bubble from './Bubble.svelte'
   import ConversationHeader from './ConversationHeader.svelte'
+  import { OwnNames } from './own-names.svelte'
   import { Scroller } from './scroller'
   import { MessageWindow } from './window.svelte'
 
@@ -27,6 +29,8 @@
   const shown = new MessageWindow(id, scroller)
   const messages = $derived(shown.page?.messages ?? [])
   const { message: selected, at } = $derived(router.route.options ?? {})
+  const ownNames = new OwnNames()
+  $effect(() => void ownNames.migrate(messages, conversation.service).catch((e: unknown) => lake.report(e)))
 
   /** The position in the URL that the view is at. Any other comes from a link or from the history. */
   let followed = ''
@@ -97,7 +101,7 @@
   }
 </script>
 
-<ConversationHeader {conversation} back={formatRoute(back)} {date} onjump={jump} />
+<ConversationHeader {conversation} partner={partnerOf(conversation, [conversation.first, conversation.last, ...messages])} back={formatRoute(back)} {date} onjump={jump} />
 {#if shown.error}<p class="problem" role="alert">{shown.error} <button class="link" onclick={shown.refresh}>{w.tryAgain}</button></p>{/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a scrolling region must be reachable by keyboard) -->
 <div class="messages" role="region" tabindex="0" aria-label={w.chats.messagesOf(conversationName(conversation))} aria-busy={shown.isBusy} bind:this={list} {onscroll} {onkeydown} data-testid="messages">
@@ -108,7 +112,7 @@
       {@const isContinued = continues(message, before)}
       <li class:continued={isContinued} data-message={message.id}>
         {#if !before || messageDay(before) !== messageDay(message)}<h2 class="dim">{fullDay(messageDay(message))}</h2>{/if}
-        <Bubble {message} showsSender={!isContinued && needsSender(message, conversation)} isSelected={message.id === selected} onselect={remember} onview={view} />
+        <Bubble {message} service={conversation.service} isFromUser={ownNames.wrote(message, conversation.service)} showsSender={!isContinued && needsSender(message, conversation)} isSelected={message.id === selected} onselect={remember} onview={view} />
       </li>
     {/each}
   </ol>

@@ -16,6 +16,7 @@
   import NotebookText from '@lucide/svelte/icons/notebook-text'
   import Phone from '@lucide/svelte/icons/phone'
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
+  import UserRound from '@lucide/svelte/icons/user-round'
   import { untrack } from 'svelte'
   import type { Entry } from '../api/types'
   import { countsText, messageRoute } from '../logic/chats'
@@ -23,6 +24,7 @@
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../words/format'
   import { playText, sessionText } from '../logic/listening'
+  import { personId } from '../logic/people'
   import { photosAmong } from '../logic/photos'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
@@ -113,11 +115,15 @@
 {#snippet conversation(e: Entry, chat: NonNullable<ListedEntry['chat']>)}
   {@const Icon = ICONS[chat.messages ? 'chat' : 'call']}
   {@const [from, to] = [entryClock(e, zone), entryClock(e, zone, chat.last)]}
-  <li>
+  <li class="conversation">
     <a href={formatRoute(messageRoute(e.id))} data-testid="day-conversation">
       <time>{from}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" />
       <span><bdi>{e.title || w.entries.untitled.chat}</bdi> ({e.sources.map(sourceName).join(', ')}): {countsText(chat)}{from === to ? '' : `, ${w.chats.until(to)}`}{timeNote(e)}</span>
     </a>
+    {#if chat.partner}
+      {@const label = w.people.pageOf(nameOf(chat.partner))}
+      <a class="partner" href={formatRoute({ page: 'people', id: personId(e.sources[0] ?? '', chat.partner) })} aria-label={label} title={label} data-testid="day-person"><UserRound size={18} strokeWidth={1.75} aria-hidden="true" /></a>
+    {/if}
   </li>
 {/snippet}
 
@@ -180,6 +186,18 @@
 
   i {
     grid-column: 3;
+  }
+
+  .conversation:has(.partner) {
+    display: flex;
+    gap: var(--s16);
+  }
+
+  .partner {
+    display: block;
+    width: auto;
+    color: var(--accent);
+    line-height: 0;
   }
 
   a:hover,

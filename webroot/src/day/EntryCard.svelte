@@ -3,9 +3,10 @@
   import type { Entry, Statement } from '../api/types'
   import { type Night, sleepNights } from '../api/vitals'
   import { messageRoute } from '../logic/chats'
-  import { factsOf, familyOf, nameOf } from '../logic/entries'
+  import { factsOf, type Family, familyOf, nameOf } from '../logic/entries'
   import { entryClock, entryZoneLabel } from '../logic/entry-time'
   import { dayOf, distanceText, fileName, isoOf, spanText } from '../words/format'
+  import { personId } from '../logic/people'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
@@ -29,6 +30,8 @@
 
   type Line = [number, number][]
   const FEWEST = 3
+  /** The source of a name in a person ID. Other entries name artists, channels and accounts, which have no page. */
+  const NAME_SOURCES: Partial<Record<Family, string>> = { mail: 'email', event: 'calendar', photo: 'photos' }
 
   let statements = $state.raw<Statement[] | undefined>()
   let heart = $state.raw<Line>([])
@@ -39,7 +42,8 @@
   /** A night has the title of its first phase. */
   const title = $derived((family !== 'sleep' && entry.title) || w.entries.untitled[family])
   const end = $derived(entry.end ?? entry.start)
-  const people = $derived([...new Set(statements?.flatMap((s) => s.people ?? []).map(nameOf))])
+  const nameSource = $derived(entry.conversation ? entry.sources[0] : NAME_SOURCES[family])
+  const people = $derived([...new Map(statements?.flatMap((s) => s.people ?? []).map((person) => [personId(nameSource ?? '', person), nameOf(person)]))])
   const links = $derived([...new Set(statements?.flatMap((s) => s.links ?? []))])
   const text = $derived(statements?.map((s) => s.text ?? '').reduce((a, b) => (b.length > a.length ? b : a), '') ?? entry.text ?? '')
   const facts = $derived<[string, string][]>([
@@ -101,7 +105,12 @@
   {#if facts.length || people.length}
     <table class="facts"><tbody>
       {#each facts as [name, value] (name)}<tr><th>{name}</th><td>{value}</td></tr>{/each}
-      {#if people.length}<tr><th>{entry.medium === 'music' ? w.listening.artist : w.entries.people}</th><td>{people.join(', ')}</td></tr>{/if}
+      {#if people.length}
+        <tr>
+          <th>{entry.medium === 'music' ? w.listening.artist : w.entries.people}</th>
+          <td>{#each people as [id, name], i (id)}{i ? ', ' : ''}{#if nameSource}<a class="link" href={href('people', id)}><bdi>{name}</bdi></a>{:else}{name}{/if}{/each}</td>
+        </tr>
+      {/if}
     </tbody></table>
   {/if}
   {#each links as link (link)}

@@ -2,6 +2,7 @@ import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
 import { clock, type DayNumber, dayOf } from '../words/format'
 import { distance } from './geo'
+import { ME } from './people'
 import { sourceName } from './sources'
 
 /** A correction in words, with what it is about. */
@@ -13,6 +14,8 @@ export interface Told {
   place?: Place | undefined
   /** The user's own text, which is shown as it is. */
   quote?: string
+  /** The IDs of the people it is about. */
+  people?: string[]
 }
 
 /** A place is the one that a correction means if its middle is so near, in metres. */
@@ -69,6 +72,11 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
     case 'set-note': {
       const days = c['subject'] === 'place' ? undefined : { from: dayOf(String(c['date'] ?? c['first_day'])), to: dayOf(String(c['date'] ?? c['last_day'])) }
       return { text: c['text'] ? w.edit.listed.note : w.edit.listed.noteDeleted, quote: excerpt(String(c['text'])), days, place }
+    }
+    case 'link-person':
+    case 'unlink-person': {
+      const people = [String(c['person']), String(c['other'])].filter((id) => id !== ME)
+      return { text: (c['person'] === ME ? w.people.own : w.people).listed[c.kind], people }
     }
     default: return { text: say.unknown }
   }

@@ -11,7 +11,13 @@ const FAMILIES: Record<string, Family> = {
 
 /** An entry of a day's list. With `chat`, it is the first of its conversation on that day, and stands for them all. */
 export interface ListedEntry extends Entry {
-  chat?: { messages: number; calls: number; last: number }
+  chat?: {
+    messages: number
+    calls: number
+    last: number
+    /** The sender after whom the conversation is named, which a group does not have. */
+    partner?: string
+  }
 }
 
 /** Merges each conversation into one entry. It has no position, because a shared location may be anybody's. */
@@ -23,6 +29,7 @@ export function withConversations(entries: Entry[]): ListedEntry[] {
     const chat = known ?? { messages: 0, calls: 0, last: entry.start }
     chat[entry.kind === 'call' ? 'calls' : 'messages']++
     chat.last = Math.max(chat.last, entry.start)
+    if (entry.person && nameOf(entry.person) === entry.title) chat.partner = entry.person
     totals.set(entry.conversation, chat)
     if (known) return []
     const first: ListedEntry = { ...entry, chat }

@@ -53,13 +53,13 @@ function labelOf(type: FilterType, value: string): string {
 }
 
 /** The filters that the server recognised in `text`, then those of the URL. */
-export function chipsOf(route: Route, text: string, parsed: ParsedFilter[]): Chip[] {
+export function chipsOf(route: Route, text: string, parsed: ParsedFilter[], personName?: string): Chip[] {
   const options = route.search ?? {}
   const period = periodOf(options)
   const cut = ({ start, end }: ParsedFilter) => `${text.slice(0, start).trim()} ${text.slice(end).trim()}`.trim()
   return [
     ...parsed.map((filter) => ({ type: filter.type, label: labelOf(filter.type, filter.value), without: withText(route, cut(filter)) })),
-    ...(['kind', 'person', 'place'] as const).flatMap((type) => (options[type] ? [{ type, label: labelOf(type, options[type]), without: withOptions(route, { [type]: undefined }) }] : [])),
+    ...(['kind', 'person', 'place'] as const).flatMap((type) => (options[type] ? [{ type, label: (type === 'person' && personName) || labelOf(type, options[type]), without: withOptions(route, { [type]: undefined }) }] : [])),
     ...(period ? [{ type: 'time' as const, label: periodLabel(period), without: withOptions(route, { from: undefined, to: undefined }) }] : []),
   ]
 }

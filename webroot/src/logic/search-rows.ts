@@ -90,7 +90,7 @@ function reasonOf(hit: Hit): string | undefined {
   return hit.title_highlights.length ? w.search.titleMatches : w.search.detailsMatch
 }
 
-const withTownNames = (list: string): string => list.split(', ').map((part) => townName(part)).join(', ')
+export const withTownNames = (list: string): string => list.split(', ').map((part) => townName(part)).join(', ')
 
 /** The lake's own names for places and trips are English. */
 function titleOf({ source, kind, title }: Hit): string {

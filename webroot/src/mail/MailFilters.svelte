@@ -1,5 +1,5 @@
 <script lang="ts">
-  import * as api from '../api/mail'
+  import * as api from '../api/people'
   import { count } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
@@ -16,23 +16,24 @@
   const isContact = $derived(!!person && !person.includes('@'))
   const labels = $derived(groups.flatMap((group) => group.labels))
   const isUnlisted = $derived(!!options.label && !labels.some(({ label }) => label === options.label))
-  const contact = new Loaded({ key: () => person, load: async (signal) => (isContact ? (await api.person(person, 1, 0, signal)).name : person) })
+  const contact = new Loaded({ key: () => person, load: async (signal) => (isContact ? (await api.aliases(person, signal)).name : person) })
   let typed = $derived(contact.value ?? '')
   let isUnknown = $state(false)
-  const suggestions = new Loaded({ key: () => typed, load: async (signal) => (typed && typed !== contact.value ? (await api.people(typed, SUGGESTIONS, 0, signal)).people : []) })
+  const suggestions = new Loaded({ key: () => typed, load: async (signal) => (typed && typed !== contact.value ? (await api.people(typed, 'frequent', SUGGESTIONS, 0, signal)).people : []) })
 
   const set = (name: string, value: string) => router.update({ options: { ...options, [name]: value } })
+  const setPerson = (id: string, linked = '') => router.update({ options: { ...options, person: id, linked } })
 
   async function choosePerson() {
     const text = typed.trim()
     isUnknown = false
     if (text && text === contact.value) return
-    if (!text || /^\S+@\S+$/.test(text)) return set('person', text)
-    const { people } = await api.people(text, SUGGESTIONS, 0, new AbortController().signal)
+    if (!text || /^\S+@\S+$/.test(text)) return setPerson(text)
+    const { people } = await api.people(text, 'frequent', SUGGESTIONS, 0, new AbortController().signal)
     const named = people.filter((found) => found.name.toLowerCase() === text.toLowerCase())
     const [only, ...others] = named.length ? named : people
     isUnknown = !only || others.length > 0
-    if (only && !isUnknown) set('person', only.id)
+    if (only && !isUnknown) setPerson(only.id, 'true')
   }
 </script>
 
@@ -47,7 +48,7 @@
     </label>
   {/if}
   <label><span class="dim small">{w.mail.person}</span>
-    <input class="input" type="search" list={listId} placeholder={w.mail.personHint} autocomplete="off" aria-invalid={isUnknown} bind:value={typed} oninput={(e) => e.currentTarget.value || set('person', '')} onchange={() => choosePerson().catch((e: unknown) => lake.report(e))} data-testid="mail-person" />
+    <input class="input" type="search" list={listId} placeholder={w.mail.personHint} autocomplete="off" aria-invalid={isUnknown} bind:value={typed} oninput={(e) => e.currentTarget.value || setPerson('')} onchange={() => choosePerson().catch((e: unknown) => lake.report(e))} data-testid="mail-person" />
     <datalist id={listId}>{#each suggestions.value ?? [] as found (found.id)}{#each found.addresses as address (address)}<option value={address}>{found.name}</option>{/each}{/each}</datalist>
   </label>
   {#each ['since', 'until'] as const as name (name)}

@@ -1,83 +1,82 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
-  import * as api from '../api/mail'
-  import { Loaded, refill } from '../mail/loaded.svelte'
+  import UserRound from '@lucide/svelte/icons/user-round'
+  import * as api from '../api/people'
+  import { ME } from '../logic/people'
+  import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
-  import ContactList from '../people/ContactList.svelte'
+  import Choice from '../parts/Choice.svelte'
+  import { PeoplePages } from '../people/people.svelte'
+  import PeopleList from '../people/PeopleList.svelte'
   import PersonView from '../people/PersonView.svelte'
-  import { router } from '../state/router.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { href, router } from '../state/router.svelte'
   import { w } from '../words'
 
-  type Contacts = Awaited<ReturnType<typeof api.people>>
   const PAGE_SIZE = 120
-  const FREQUENT = 6
+  const ORDERS = ['name', 'recent', 'frequent'] as const
   const id = $derived(router.route.id)
-  const query = $derived(router.route.options?.q ?? '')
-
-  async function next(shown: Contacts, signal: AbortSignal): Promise<Contacts> {
-    const page = await api.people(query, PAGE_SIZE, shown.people.length, signal)
-    return { ...page, people: [...shown.people, ...page.people] }
-  }
-  const loaded = new Loaded<Contacts>({
-    key: () => query,
-    load: async (signal, shown) => refill(await api.people(query, PAGE_SIZE, 0, signal), (list) => list.people.length < Math.min(list.total, shown?.people.length ?? 0), (list) => next(list, signal)),
-  })
-
-  const correspondents = new Loaded<api.Correspondents>({ key: () => '', load: (signal) => api.correspondents(FREQUENT, signal), isPending: (found) => found.indexing })
-  const frequent = $derived(query ? [] : (correspondents.value?.correspondents ?? []).map(({ name, address, emails }) => ({ id: address, name: name || address, addresses: name ? [address] : [], emails })))
-
-  /** The previous result stays while the user types. */
-  let contacts = $state.raw<Contacts | undefined>()
-  $effect.pre(() => {
-    if (loaded.isSettled) contacts = loaded.value
-  })
+  const { q = '', sort = '' } = $derived(router.route.options ?? {})
+  const order = $derived(ORDERS.find((known) => known === sort) ?? 'name')
+  const pages = new PeoplePages(() => [q, order], PAGE_SIZE)
+  const list = $derived(pages.latest)
+  const isIndexing = $derived(!!list?.indexing)
+  const me = new Loaded({ key: () => String(isIndexing), load: (signal) => api.aliases(ME, signal) })
+  const lacksOwnAddress = $derived(!!lake.summary?.features['message'] && !isIndexing && me.value?.aliases.every(({ type }) => type !== 'email'))
 
   let scrollTop = 0
-  const restore = (list: HTMLElement) => void (list.scrollTop = scrollTop)
+  const restore = (page: HTMLElement) => void (page.scrollTop = scrollTop)
 </script>
 
-{#snippet frequentList()}
-  {#if frequent.length}<h2>{w.people.frequent}</h2><ContactList people={frequent} />{/if}
+{#snippet you()}
+  <a class="button" href={href('people', ME)} title={w.people.own.title} data-testid="people-you"><UserRound size={18} strokeWidth={1.75} aria-hidden="true" />{w.chats.you}</a>
+{/snippet}
+
+{#snippet addressHint()}
+  {#if lacksOwnAddress}<p class="hint">{w.people.own.noAddress} <a class="link" href={href('people', ME)}>{w.people.own.addAddress}</a></p>{/if}
 {/snippet}
 
 {#if id}
-  {#key id}<PersonView {id} />{/key}
+  {#key id}<PersonView {id} back={{ page: 'people', options: { q, sort } }} />{/key}
 {:else}
-  <div class="page" data-idle={loaded.isSettled && correspondents.isSettled} onscroll={(e) => (scrollTop = e.currentTarget.scrollTop)} {@attach restore}>
-    {#if loaded.value?.total === 0 && !query}
+  <div class="page" data-idle={pages.isSettled && me.isSettled} onscroll={(e) => (scrollTop = e.currentTarget.scrollTop)} {@attach restore}>
+    {#if pages.value?.total === 0 && !q && !isIndexing}
       <h1>{w.people.empty}</h1>
       <p class="lead dim">{w.people.emptyText}</p>
-      <p class="actions"><a class="button primary" href="#/add">{w.bar.addData}</a></p>
-      {@render frequentList()}
+      {@render addressHint()}
+      <p class="actions"><a class="button primary" href="#/add">{w.bar.addData}</a>{#if !lake.isEmpty}{@render you()}{/if}</p>
     {:else}
-      <h1>{w.pages.people}</h1>
+      <div class="title"><h1>{w.pages.people}</h1>{@render you()}</div>
       <div class="find">
         <label class="field">
           <Search size={18} strokeWidth={1.75} aria-hidden="true" />
-          <input type="search" placeholder={w.people.search} aria-label={w.people.search} value={query} autocomplete="off" oninput={(e) => router.update({ options: { q: e.currentTarget.value } })} data-testid="people-search" />
+          <input type="search" placeholder={w.people.search} aria-label={w.people.search} value={q} maxlength="200" autocomplete="off" oninput={(e) => router.update({ options: { q: e.currentTarget.value, sort } })} data-testid="people-search" />
         </label>
-        <p class="dim" role="status">{contacts ? (contacts.total ? w.people.contacts(contacts.total) : w.people.noMatch) : ''}</p>
+        <Choice label={w.search.sort} options={ORDERS.map((value) => [value, w.people.orders[value]] as const)} value={order} onchoose={(value) => router.update({ options: { q, sort: value } })} />
+        <p class="dim" role="status">{#if isIndexing}{w.people.indexing}{:else if list}{list.total ? w.people.total(list.total) : w.people.noMatch}{/if}</p>
       </div>
-      {@render frequentList()}
-      {#if contacts}
-        {#if frequent.length}<h2>{w.people.all}</h2>{/if}
-        <ContactList people={contacts.people} />
-        {#if contacts.people.length < contacts.total}<p class="actions"><button class="button" aria-busy={loaded.isExtending} onclick={() => loaded.extend(next)}>{w.people.more}</button></p>{/if}
+      {@render addressHint()}
+      {#if list}
+        <PeopleList people={list.people} />
+        {#if list.people.length < list.total}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.people.more}</button></p>{/if}
       {:else}
-        <LoadState of={loaded} />
+        <LoadState of={pages} />
       {/if}
     {/if}
   </div>
 {/if}
 
 <style>
-  .lead {
+  .lead,
+  .hint {
     max-width: 640px;
     margin: var(--s16) 0;
   }
 
-  h2 {
-    margin: var(--s24) 0 var(--s8);
+  .title {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
   }
 
   .find {

@@ -14,6 +14,7 @@
   import { townName } from '../words/towns'
   import { formatRoute, parseRoute, type SearchOptions } from '../logic/url'
   import Rich from '../parts/Rich.svelte'
+  import { PersonName } from '../people/person-name.svelte'
   import FilterBar from '../search/FilterBar.svelte'
   import Help from '../search/Help.svelte'
   import Notices from '../search/Notices.svelte'
@@ -90,7 +91,8 @@
     const { from, to } = periodOf(applied) ?? { from: -Infinity, to: Infinity }
     return years.flatMap((year) => year.days).filter(({ day }) => day >= from && day <= to)
   })
-  const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed))
+  const personName = new PersonName(() => options.person ?? '')
+  const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed, personName.text))
   const offerText = $derived(parsed.some((filter) => !response?.total || (filter.type === 'place' && !asked)))
 
   /** The heading changes only when a search has finished, so that it does not flicker while typing. */

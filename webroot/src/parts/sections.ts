@@ -19,7 +19,7 @@ export function sectionsOf(summary: Pick<Summary, 'features' | 'located'> | unde
     ['photos', kinds.includes('media')],
     ['mail', kinds.includes('message')],
     ['chats', hasChats(summary)],
-    ['people', kinds.includes('contact')],
+    ['people', kinds.includes('contact') || kinds.includes('message') || hasChats(summary)],
     ['vitals', kinds.some((kind) => HEALTH.test(kind))],
   ]
   return sections.flatMap(([page, hasData]) => (hasData ? [page] : []))

@@ -4,7 +4,7 @@
   import LoadState from '../mail/LoadState.svelte'
   import { w } from '../words'
 
-  /** The conversations and calls with a contact or an address. */
+  /** The conversations and calls with a person. */
   let { id }: { id: string } = $props()
 
   const pages = new ConversationPages(() => ({ person: id }), 5, true)
@@ -19,13 +19,3 @@
     {#if conversations.length < total}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.chats.more}</button></p>{/if}
   {/if}
 </section>
-
-<style>
-  section {
-    margin-bottom: var(--s24);
-  }
-
-  h2 {
-    margin-bottom: var(--s8);
-  }
-</style>

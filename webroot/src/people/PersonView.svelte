@@ -1,89 +1,110 @@
 <script lang="ts">
   import ArrowLeft from '@lucide/svelte/icons/arrow-left'
-  import * as api from '../api/mail'
+  import { ApiError } from '../api/http'
+  import * as api from '../api/people'
+  import { displayName, linkEdit, ME, withoutSource } from '../logic/people'
   import { formatRoute, type Route } from '../logic/url'
-  import LinkedText from '../mail/LinkedText.svelte'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
-  import ThreadList from '../mail/ThreadList.svelte'
-  import { ThreadPages } from '../mail/threads.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
-  import { hasChats } from '../parts/sections'
-  import { lake } from '../state/lake.svelte'
+  import { correct } from '../state/corrections.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
-  import Appointments from './Appointments.svelte'
+  import { longDay, today } from '../words/format'
+  import Aliases from './Aliases.svelte'
+  import CardDetails from './CardDetails.svelte'
+  import MergeDialog from './MergeDialog.svelte'
+  import OwnAliasForm from './OwnAliasForm.svelte'
   import PersonChats from './PersonChats.svelte'
+  import PersonPhotos from './PersonPhotos.svelte'
+  import PersonRecords from './PersonRecords.svelte'
+  import YearChart from './YearChart.svelte'
 
-  /** A contact or an address, with its emails, chats, calls and shared appointments. */
-  let { id }: { id: string } = $props()
+  /** One person across all sources, or the user's own names and addresses. */
+  let { id, back }: { id: string; back: Route } = $props()
 
-  const PAGE_SIZE = 20
-  const loaded = new Loaded<api.Person>({ key: () => id, load: (signal) => api.person(id, PAGE_SIZE, 0, signal) })
+  async function load(signal: AbortSignal) {
+    try {
+      const history = await api.history(id, signal)
+      const contacts = await Promise.all(history.contacts.map((contact) => api.contact(contact.id, signal)))
+      return { ...history, address: contacts[0]?.addresses[0], cards: contacts.flatMap(({ cards }) => cards) }
+    } catch (e) {
+      if (e instanceof ApiError && e.code === 'person-ambiguous') router.update({ id: undefined, options: { q: withoutSource(id) } })
+      throw e
+    }
+  }
+  const loaded = new Loaded({ key: () => id, load, isPending: (found) => found.indexing })
   const person = $derived(loaded.value)
-  const pages = new ThreadPages(() => ({ person: person?.id ?? id }), PAGE_SIZE)
-  const senderName = $derived(pages.value?.threads.flatMap((thread) => thread.senders).find((sender) => sender.address === id && sender.name)?.name)
-  const name = $derived(person ? person.name || senderName || person.addresses[0] || w.people.unnamed : w.pages.people)
+  const isMe = $derived(person?.id === ME)
+  const name = $derived(isMe ? w.chats.you : person ? displayName(person, person.address) : w.pages.people)
   const otherNames = $derived([...new Set(person?.cards.map((card) => card.name))].filter((other) => other && other !== name))
-  /** What the cards say, without the lines that an earlier card has too. */
-  const details = $derived.by(() => {
-    const cards = person?.cards.map((card) => [...card.text.split('\n'), ...card.links.map((link) => link.url)]) ?? []
-    return cards.flatMap((lines, i) => lines.filter((line) => !cards.slice(0, i).flat().some((earlier) => earlier.toLowerCase() === line.toLowerCase()))).join('\n').trim()
-  })
-  const earlier = $derived([...new Set(person?.cards.flatMap((card) => card.earlierText.split('\n')))].filter((line) => !details.split('\n').includes(line)).join('\n').trim())
-  const mail = $derived<Route>({ page: 'mail', options: { person: person?.id ?? id } })
+  let isMerging = $state(false)
 
-  const moreAppointments = () => loaded.extend(async (shown, signal) => {
-    const page = await api.person(id, PAGE_SIZE, shown.appointments.length, signal)
-    return { ...page, appointments: [...shown.appointments, ...page.appointments] }
-  })
+  const has = (...kinds: string[]) => person?.kinds.some(({ kind }) => kinds.includes(kind))
+  const dayText = (time: string) => longDay(today(Date.parse(time)))
   const focus = (heading: HTMLElement) => heading.focus({ preventScroll: true })
 </script>
 
-<div class="page" data-idle={loaded.isSettled && pages.isSettled} data-testid="person">
+<div class="page" data-idle={loaded.isSettled} data-testid="person">
   <div class="above" data-testid="person-actions">
-    <a class="button plain" href={formatRoute({ ...router.route, id: '' })}><ArrowLeft size={18} strokeWidth={1.75} aria-hidden="true" />{w.people.back}</a>
-    {#if person?.cards.length}<span><ItemActions ids={person.cards.map((card) => card.id)} title={name} ondone={() => router.update({ id: '' })} /></span>{/if}
+    <a class="button plain" href={formatRoute(back)}><ArrowLeft size={18} strokeWidth={1.75} aria-hidden="true" />{w.people.back}</a>
+    {#if person?.cards.length}
+      <span class="card-actions" role="group" aria-label={w.people.card}>
+        <span class="small">{w.people.card}:</span>
+        <ItemActions ids={person.cards.map((card) => card.id)} title={person.cards[0]?.name || name} ondone={() => router.update({ ...back, id: undefined })} />
+      </span>
+    {/if}
   </div>
   <h1 class:visually-hidden={!person} tabindex="-1" {@attach focus}><bdi>{name}</bdi></h1>
   <LoadState of={loaded} />
-  {#if person}
-    {#if otherNames.length}<p class="dim">{w.people.alsoKnownAs} <bdi>{otherNames.join(', ')}</bdi></p>{/if}
-    {#if !person.id}<p class="dim">{#if senderName}<bdi>{id}</bdi> · {/if}{w.people.noContact}</p>{/if}
-    <div class="columns">
-      <div class="side">
-        {#if details}<section data-testid="person-details"><h2>{w.people.details}</h2><LinkedText text={details} /></section>{/if}
-        {#if earlier}<section data-testid="person-earlier"><h2>{w.people.earlierDetails}</h2><LinkedText text={earlier} /></section>{/if}
-        {#if person.addresses.length}
-          <section>
-            <h2>{w.people.appointments}</h2>
-            {#if person.appointments.length}<Appointments appointments={person.appointments} />{:else}<p class="dim">{w.people.noAppointments}</p>{/if}
-            {#if person.moreAppointments}<p class="actions"><button class="button" aria-busy={loaded.isExtending} onclick={moreAppointments}>{w.people.moreAppointments}</button></p>{/if}
-          </section>
-        {/if}
-      </div>
-      <div class="messages">
-        {#if hasChats(lake.summary)}<PersonChats {id} />{/if}
-        <section>
-          <h2>{w.pages.mail}</h2>
-          <LoadState of={pages} />
-          {#if pages.value}
-            {#if pages.value.indexing}<p class="dim" role="status">{w.mail.indexing}</p>{:else if !pages.value.threads.length}<p class="dim">{person.addresses.length ? w.people.noMail : w.people.noAddress}</p>{/if}
-            <ThreadList threads={pages.value.threads} from={mail} />
-            {#if pages.value.next}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.mail.more}</button></p>{/if}
-          {/if}
-        </section>
-      </div>
+  {#if person?.indexing}<p class="dim" role="status">{w.people.indexing}</p>{/if}
+  {#if person && isMe}
+    <div class="stack own">
+      <p class="dim">{w.people.own.text}</p>
+      <Aliases {person}><OwnAliasForm /></Aliases>
+      <CardDetails cards={person.cards} />
     </div>
+  {:else if person}
+    {#if otherNames.length}<p class="dim">{w.people.alsoKnownAs} <bdi>{otherNames.join(', ')}</bdi></p>{/if}
+    {#if !person.cards.length}<p class="dim">{w.people.noContact}</p>{/if}
+    {#if person.first && person.last}
+      <dl data-testid="person-dates">
+        <div><dt class="dim small">{w.people.first}</dt><dd>{dayText(person.first)}</dd></div>
+        <div><dt class="dim small">{w.people.last}</dt><dd>{dayText(person.last)}</dd></div>
+      </dl>
+    {/if}
+    <div class="columns">
+      <div class="stack">
+        {#if person.years.length}<YearChart years={person.years} />{/if}
+        {#if has('media')}<PersonPhotos {person} />{/if}
+        {#if !person.records}<p class="dim">{w.people.noRecords}</p>{/if}
+      </div>
+      <div class="stack side">
+        <CardDetails cards={person.cards} />
+        <Aliases {person}>
+          <p class="actions">
+            <button class="button" onclick={() => (isMerging = true)}>{w.people.merge}</button>
+            <button class="button" onclick={() => correct([linkEdit(ME, person.id, true)], w.people.own.added)}>{w.chats.isMe}</button>
+          </p>
+        </Aliases>
+        {#if has('chat', 'call')}<PersonChats id={person.id} />{/if}
+      </div>
+      {#if person.records}<PersonRecords {person} />{/if}
+    </div>
+    {#if isMerging}<MergeDialog id={person.id} {name} onclose={() => (isMerging = false)} />{/if}
   {/if}
 </div>
 
 <style>
   .above {
-    display: flex;
     flex-wrap: wrap;
-    justify-content: space-between;
     margin: 0 calc(-1 * var(--s12));
+  }
+
+  .card-actions {
+    display: flex;
+    align-items: center;
+    padding-inline-start: var(--s12);
   }
 
   h1 {
@@ -91,20 +112,36 @@
     overflow-wrap: anywhere;
   }
 
-  h2 {
-    margin-bottom: var(--s8);
+  dl {
+    display: flex;
+    gap: var(--s40);
+    margin: var(--s12) 0 var(--s24);
   }
 
-  .side {
+  .stack {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: var(--s24);
   }
 
+  .page :global(section > h2) {
+    margin-bottom: var(--s8);
+  }
+
+  .own {
+    max-width: 640px;
+    margin-top: var(--s8);
+  }
+
   @media (min-width: 901px) {
-    .messages {
-      order: -1;
+    .columns {
+      grid-template-rows: auto 1fr;
+      row-gap: var(--s24);
+    }
+
+    .side {
+      grid-row: span 2;
     }
   }
 </style>

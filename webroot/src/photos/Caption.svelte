@@ -1,14 +1,15 @@
 <script lang="ts">
   import { type Photo, viewerZone } from '../api/photos'
   import { fullDay, isoOf } from '../words/format'
+  import { personId } from '../logic/people'
   import { whenOf, whereOf } from '../logic/photos'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import SmallMap from './SmallMap.svelte'
 
-  /** When and where the photo in the viewer was taken. */
-  let { photo: shown }: { photo: Photo } = $props()
+  /** When and where the photo in the viewer was taken, and who is in it. */
+  let { photo: shown, people }: { photo: Photo; people: string[] } = $props()
 
   $effect(() => void (shown.place && places.load()))
 
@@ -25,6 +26,9 @@
     {when ? `${fullDay(when.day)}, ${when.clock}` : w.photos.undated}{place || town ? '. ' : ''}{#if place}<a href={href('place', place.id)}>{place.name}</a>{town && ', '}{/if}{town}
     {#if shown.inferredAt}<span class="small" title={w.photos.inferred} data-testid="inferred">{w.photos.inferredMark}</span>{/if}
   </p>
+  {#if people.length}
+    <p data-testid="photo-people">{#each new Set(people) as name, i (name)}{i ? ', ' : ''}<a href={href('people', personId('photos', name))}><bdi>{name}</bdi></a>{/each}</p>
+  {/if}
 </div>
 {#if day}<a class="button" href={href('day', day)}>{w.photos.openDay}</a>{/if}
 {#if at}<SmallMap {at} isInferred={!shown.at} />{/if}

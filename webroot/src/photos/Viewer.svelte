@@ -163,7 +163,7 @@
   {#if list && viewer.index < list.total - 1}
     <button class="controls turn next button plain icon tool" aria-label={w.photos.next} title={w.photos.next} onclick={() => slides?.next()}><ChevronRight size={24} strokeWidth={1.75} /></button>
   {/if}
-  {#if photo}<div class="controls caption"><Caption {photo} /></div>{/if}
+  {#if photo}<div class="controls caption"><Caption {photo} people={viewed.people} /></div>{/if}
   {#if photo && hasInfo}<Info {photo} details={viewed.details} oncorrect={() => (isCorrecting = true)} onclose={() => (hasInfo = false)} />{/if}
   {#if photo && isCorrecting}
     {#await import('./CorrectionDialog.svelte') then { default: CorrectionDialog }}<CorrectionDialog {photo} onclose={() => (isCorrecting = false)} />{/await}

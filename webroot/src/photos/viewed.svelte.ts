@@ -1,4 +1,5 @@
-import { mediaDetails, type MediaDetails, type Photo, photoOf } from '../api/photos'
+import { entry } from '../api/lake'
+import { mediaDetails, type MediaDetails, type Photo, photoOf, viewerZone } from '../api/photos'
 import { lake } from '../state/lake.svelte'
 
 /** Milliseconds. The files of photos that only fly past are not read. */
@@ -9,12 +10,14 @@ export class ViewedPhoto {
   readonly #listed: () => Photo | undefined
   #loaded = $state.raw<{ of: string; photo: Photo } | undefined>()
   details = $state.raw<MediaDetails | undefined>()
+  /** The names that the photo is tagged with. */
+  people = $state.raw<string[]>([])
 
   constructor(listed: () => Photo | undefined) {
     this.#listed = listed
     const id = $derived(listed()?.id)
     const file = $derived(listed()?.file?.id)
-    // Both results are optional: during an import there may be none yet, and the slide says why a file is unreadable.
+    // All results are optional: during an import there may be none yet, and the slide says why a file is unreadable.
     $effect(() => {
       void lake.dataVersion
       const [of, stop] = [id, new AbortController()]
@@ -30,6 +33,14 @@ export class ViewedPhoto {
         clearTimeout(timer)
         stop.abort()
       }
+    })
+    // Only a photo with a date is an entry.
+    const entryId = $derived.by(() => (this.#loaded?.of === id && this.photo?.day ? this.photo.id : undefined))
+    $effect(() => {
+      const stop = new AbortController()
+      this.people = []
+      if (entryId) entry(entryId, viewerZone(), stop.signal).then(({ statements = [] }) => (this.people = statements.flatMap(({ people = [] }) => people)), () => {})
+      return () => stop.abort()
     })
   }
 

@@ -69,7 +69,7 @@
     </span>
   {/if}
 </div>
-{#if editing}{#key router.route.search}<FilterForm {people} onclose={close} />{/key}{/if}
+{#if editing}{#key router.route.search}<FilterForm {people} personName={chips.findLast(({ type }) => type === 'person')?.label ?? ''} onclose={close} />{/key}{/if}
 
 <style>
   .bar,

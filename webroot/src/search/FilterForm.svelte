@@ -11,7 +11,7 @@
   import { w } from '../words'
 
   /** Sets the filters by kind, time, person and place without the query syntax. */
-  let { people, onclose }: { people: string[]; onclose: () => void } = $props()
+  let { people, personName, onclose }: { people: string[]; personName: string; onclose: () => void } = $props()
 
   const s = w.search.form
   const id = $props.id()
@@ -19,7 +19,8 @@
   let kind = $state(given.kind ?? '')
   let from = $state(given.from ?? '')
   let last = $state(given.to ? isoOf(dayOf(given.to) - 1) : '')
-  let person = $state(given.person ?? '')
+  /** A person's ID is shown as their name, and stays unless the name is changed. */
+  let person = $derived(given.person ? personName : '')
   let place = $state(placeLabel(given.place ?? ''))
 
   const kinds = $derived.by(() => {
@@ -35,7 +36,7 @@
     e.preventDefault()
     if (isReversed) return
     const code = countries.find((c) => plain(country(c)) === plain(place.trim()))
-    router.navigate(withOptions(router.route, { kind, from, to: last && isoOf(dayOf(last) + 1), person: person.trim(), place: code ?? place.trim() }))
+    router.navigate(withOptions(router.route, { kind, from, to: last && isoOf(dayOf(last) + 1), person: (person === personName && given.person) || person.trim(), place: code ?? place.trim() }))
     onclose()
   }
 </script>

@@ -15,7 +15,7 @@
     selected: boolean
     /** Whether the row names its kind, because no heading does. */
     showKind: boolean
-    onselect: () => void
+    onselect?: () => void
   }
   /** One result: what it is, and why it was found. */
   let { row, href, selected, showKind, onselect }: Props = $props()

@@ -5,6 +5,7 @@
   import { deviceName } from '../logic/devices'
   import { dayRange, isoOf, longDay } from '../words/format'
   import Rich from '../parts/Rich.svelte'
+  import PersonLink from '../people/PersonLink.svelte'
   import { takeBack } from '../state/corrections.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
@@ -36,9 +37,10 @@
 
 <Section title={s.corrections} items={corrections} few={3} none={s.correctionsNone}>
   {#snippet row(c)}
-    {@const { text, days, place, quote } = tell(c.correction, places, nameOf)}
+    {@const { text, days, place, quote, people = [] } = tell(c.correction, places, nameOf)}
     <span>
       <Rich {text} />
+      {#each people as id, i (id)}{i ? ', ' : ''}<PersonLink {id} />{/each}
       {#if quote}<span class="quote">{quote}</span>{/if}
       {#if days && days.to - days.from > ALWAYS}<span class="dim">{s.always}</span>
       {:else if days}<a class="dim" href={href('day', isoOf(days.from))}>{days.from === days.to ? longDay(days.from) : dayRange(days.from, days.to)}</a>

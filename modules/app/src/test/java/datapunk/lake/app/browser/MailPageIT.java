@@ -141,7 +141,7 @@ class MailPageIT extends BrowserTestCase {
         sender.start();
         try (BrowserSession session = open(Screen.PHONE, "#/mail")) {
             session.awaitText("No emails yet");
-            session.go("#/people").awaitText("No contacts yet");
+            session.go("#/people").awaitText("No people yet");
         }
         Files.writeString(folder.resolve("mail.mbox"), withServer(MAILBOX));
         Files.writeString(
@@ -210,9 +210,13 @@ class MailPageIT extends BrowserTestCase {
             session.page.locator("article.open .from a").click();
             assertThat(session.page.locator("h1")).hasText("Maren Holm");
             assertThat(session.byTestId("person-details")).containsText("Keeps bees");
+            session.awaitText("Email threads").click();
             assertThat(rows(session)).hasCount(1);
+            assertThat(session.byTestId("mail-person")).hasValue("Maren Holm");
+            session.page.goBack();
+            Locator appointment = session.awaitText("Collect the honey");
             session.assertAccessible();
-            session.byTestId("appointment").click();
+            appointment.click();
             assertThat(session.byTestId("entry-card").locator("h2")).hasText("Collect the honey");
         }
     }
@@ -277,7 +281,7 @@ class MailPageIT extends BrowserTestCase {
     @Test
     void aFrequentCorrespondentWithoutACardHasAPage() {
         try (BrowserSession session = open(Screen.PHONE, "#/people")) {
-            assertThat(session.page.getByTestId("correspondent")).hasText("Flo 3 emails · flo@example.org");
+            assertThat(session.page.getByTestId("correspondent")).containsText("Flo flo@example.org 3 records");
             session.assertAccessible();
             session.byTestId("correspondent").click();
             assertThat(session.page.locator("h1")).hasText("Flo");

@@ -94,7 +94,7 @@ class RemovalPageIT extends BrowserTestCase {
 
             session.go("#/people").awaitText("Maren Holm").click();
             session.byTestId("hide-item").click();
-            session.awaitText("No contacts yet");
+            session.awaitText("No people yet");
 
             session.go("#/mail").awaitText("Honey").click();
             delete(session, "Your own file still contains it.");

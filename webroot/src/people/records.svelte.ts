@@ -1,0 +1,48 @@
+import { viewerZone } from '../api/photos'
+import { search, type SearchResponse } from '../api/search'
+import { PERSON_KINDS } from '../logic/people'
+import { Loaded, refill } from '../mail/loaded.svelte'
+import { router } from '../state/router.svelte'
+
+/** An empty value means all. */
+interface RecordFilter {
+  kind: string
+  year: string
+}
+
+/** The element that has the list of records. */
+export const RECORDS_ID = 'person-records'
+
+/** The filter in the URL. */
+export function recordFilter(): RecordFilter {
+  const { kind = '', year = '' } = router.route.options ?? {}
+  return { kind: PERSON_KINDS.includes(kind) ? kind : '', year: /^\d{4}$/.test(year) ? year : '' }
+}
+
+/** @param reveal whether to move to the list, because the control is elsewhere on the page */
+export function filterRecords(changed: Partial<RecordFilter>, reveal = false): void {
+  router.update({ options: { ...router.route.options, ...changed } })
+  const list = reveal ? document.getElementById(RECORDS_ID) : null
+  list?.focus({ preventScroll: true })
+  list?.scrollIntoView()
+}
+
+/** A person's records, newest first and page by page. Create it while a component initialises. */
+export class RecordPages extends Loaded<SearchResponse> {
+  more: () => void
+
+  constructor(filter: () => RecordFilter & { person: string; limit: number }) {
+    async function next(shown: SearchResponse | undefined, signal: AbortSignal): Promise<SearchResponse> {
+      const { person, kind, year, limit } = filter()
+      const period = year ? { from: `${year}-01-01`, to: `${Number(year) + 1}-01-01` } : {}
+      const page = await search({ q: '', parse: false, zone: viewerZone(), sort: 'newest', person, kind: kind || PERSON_KINDS.join(), limit, after: shown?.next ?? '', ...period }, signal)
+      return { ...page, results: [...(shown?.results ?? []), ...page.results] }
+    }
+    super({
+      key: () => JSON.stringify(filter()),
+      load: async (signal, shown) => refill(await next(undefined, signal), (list) => !!list.next && list.results.length < (shown?.results.length ?? 0), (list) => next(list, signal)),
+      isPending: (page) => page.indexing,
+    })
+    this.more = () => void this.extend(next)
+  }
+}
