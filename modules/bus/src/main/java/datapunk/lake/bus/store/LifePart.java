@@ -57,9 +57,22 @@ public enum LifePart {
                     ObservationKind.POST,
                     ObservationKind.WATCH));
 
+    /** Deleting a photo, a contact or a conversation deletes its corrections. */
+    private static final Scope WITH_CORRECTED_ITEMS = Scope.of(
+            Period.ALWAYS,
+            Set.of(
+                    ObservationKind.STAY,
+                    ObservationKind.MOVE,
+                    ObservationKind.MEDIA,
+                    ObservationKind.CONTACT,
+                    ObservationKind.CHAT,
+                    ObservationKind.CALL));
+
     Scope scope() {
-        // Deleting a photo deletes its corrections.
-        if (this == YEARS || this == CORRECTIONS) {
+        if (this == CORRECTIONS) {
+            return WITH_CORRECTED_ITEMS;
+        }
+        if (this == YEARS) {
             return WITH_OTHER_DAYS;
         }
         return this == UNASSIGNED

@@ -105,6 +105,7 @@ final class ItemRemoval {
             List<UUID> marked = conversations.listMarked(entry);
             for (UUID conversation : marked) {
                 statements.update("conversation_forget", shard, conversation);
+                statements.update("conversation_links", shard, conversation);
             }
             conversations.forEachPortion(marked, some -> remove(some, readings));
             if (asked.attachments()) {

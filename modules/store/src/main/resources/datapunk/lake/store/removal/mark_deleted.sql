@@ -1,7 +1,13 @@
 -- Also marks the hidden items of an entry that are not in the lake now, because their import was undone.
--- The corrections of a photo are deleted with it.
+-- The corrections of a photo are deleted with it, and so are the links that name a contact card by its public ID.
 with marked as (
-    update removed_item set deleted = true where shard_key = ? and entry = ? returning shard_key, id, t, any_time
+    update removed_item set deleted = true where shard_key = ? and entry = ? returning shard_key, id, t, any_time, kind
+), unlinked as (
+    delete from correction c
+    using marked m
+    where m.kind = 'contact' and c.shard_key = m.shard_key and c.value ->> 'kind' in ('link-person', 'unlink-person')
+      and translate(encode(int8send(9223372036854775807) || uuid_send(m.id), 'base64'), '+/', '-_')
+          in (c.value ->> 'person', c.value ->> 'other')
 )
 delete from correction c
 using marked m, photo_edits(m.shard_key) e
