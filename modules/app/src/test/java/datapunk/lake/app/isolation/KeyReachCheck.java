@@ -29,9 +29,12 @@ record KeyReachCheck(Household household, Account member) {
                 "POST /api/corrections",
                 "{'corrections':[{'kind':'name-place','lon':{lon},'lat':{lat},'name':'Readable'}]}");
         household.settle(member);
+        // The writes have removed the contacts, so only the address still names this person.
+        member.put("person", "holm@example.org");
         List<String> responses = Case.of(Read.class)
                 .map(Read::request)
-                .filter(request -> Operation.of(request).access().equals("key"))
+                .filter(request -> Operation.of(request).access().equals("key")
+                        || request.credential().equals("apiKey"))
                 .map(request -> member.send(request.using("apiKey").about(member))
                         .succeeded()
                         .text())

@@ -54,6 +54,11 @@ final class ReadCases {
             GET /api/chats/{conversation}/messages?around={chatMessage} | A walk with {word}
             GET /api/chats/messages/{chatMessage} | {conversation}
             GET /api/people | {word}
+            GET /api/people?linked=true | {word}
+            GET /api/people/{person}/aliases | {word}
+            GET /api/people/{person}/history | {word}
+            GET /api/search?person={person}&linked=true | {word}
+            GET /api/mail/threads?person={person}&linked=true | {word}
             GET /api/people/{person} | Dinner with {word}
             GET /api/export?kind=points | {lat}
             GET /api/export?kind=items&format=csv | The soup of {word}
@@ -139,6 +144,7 @@ final class ReadCases {
                 .map(line -> line.split(" \\| ", 2))
                 .forEach(read -> all.add(new Read(Request.of(read[0]), read[1])));
         all.add(new Read(Request.of("POST /api/search", "{'q':'ramen'}"), "{word}"));
+        all.add(new Read(Request.of("GET /api/people?linked=true&sort=recent").using("apiKey"), "{word}"));
         all.add(new Read(Request.of("GET /api/search/status").using("session"), "'indexed':{indexed},"));
         all.add(new Read(Request.of("GET /api/session").using("session"), "'id':{number},"));
         all.add(new Read(

@@ -146,6 +146,11 @@ final class WriteCases {
                 "POST /api/corrections",
                 "{'corrections':[{'kind':'move-photo','photo':'{photo}','lon':{lon},'lat':{lat}}]}",
                 "correction");
+        add(
+                OWN,
+                "POST /api/corrections",
+                "{'corrections':[{'kind':'link-person','person':'holm@example.org','other':'photos:Ida'}]}",
+                "correction");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
         add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
