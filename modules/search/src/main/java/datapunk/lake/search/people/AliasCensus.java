@@ -32,6 +32,12 @@ final class AliasCensus {
     /** The user's address is on at least one of this many emails. */
     private static final int OWN_SHARE = 5;
 
+    /** The most recipients that are listed. Each takes about a kilobyte. */
+    static final int MOST_RECIPIENTS = 50_000;
+
+    /** Beyond this many aliases, strangers in chats and photos are no longer kept for suggestions by first name. */
+    private static final int MOST_FOR_SUGGESTIONS = 20_000;
+
     private final VisibleRecords records;
     private final LinkedContacts contacts;
     private final Set<PersonId> wanted = new HashSet<>();
@@ -88,9 +94,9 @@ final class AliasCensus {
         if (participant.role() == Role.USER) {
             own.put(alias, Reason.SENT);
         } else if (participant.role() == Role.RECIPIENT_FROM_USER) {
-            writtenTo.add(alias);
+            addRecipient(alias);
         }
-        if (participant.isChatOrPhoto()
+        if ((participant.isChatOrPhoto() && wanted.size() < MOST_FOR_SUGGESTIONS)
                 || own.containsKey(alias)
                 || contacts.isEdited(alias)
                 || !contacts.findByCard(alias).isEmpty()
@@ -134,12 +140,22 @@ final class AliasCensus {
     private void addRecipients(Set<PersonId> user) throws IOException {
         var senders = new ParticipantScan<Participant>(
                 one -> Optional.of(one).filter(_ -> one.role().isSender() && user.contains(one.alias())));
-        var recipients = new ParticipantScan<PersonId>(
-                one -> Optional.of(one.alias()).filter(_ -> !one.role().isSender()));
+        var recipients = new ParticipantScan<Participant>(one -> {
+            if (!one.role().isSender()) {
+                addRecipient(one.alias());
+            }
+            return Optional.empty();
+        });
         records.forEach(Documents.ofAliases(user), document -> {
             if (!senders.read(document).isEmpty()) {
-                writtenTo.addAll(recipients.read(document));
+                recipients.read(document);
             }
         });
+    }
+
+    private void addRecipient(PersonId alias) {
+        if (writtenTo.size() <= MOST_RECIPIENTS) {
+            writtenTo.add(alias);
+        }
     }
 }
