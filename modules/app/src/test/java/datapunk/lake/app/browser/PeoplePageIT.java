@@ -107,9 +107,10 @@ class PeoplePageIT extends BrowserTestCase {
 
     @Test
     void theAccountKeepsOwnNamesIncludingOneFromTheBrowser() {
-        try (BrowserSession session = open(Screen.PHONE, "#/chats")) {
+        try (BrowserSession session = open(Screen.PHONE, "#/people")) {
+            assertThat(session.page.getByText("still being indexed")).hasCount(0);
             session.page.evaluate("localStorage.setItem('lake-chat-names', 'Old phone')");
-            session.awaitText("Hikers").click();
+            session.go("#/chats").awaitText("Hikers").click();
             Locator own = session.page.locator(".message.own");
             assertThat(own).hasCount(2);
             String group = session.hash();
