@@ -16,7 +16,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.Accounts.Account;
 import datapunk.lake.search.index.IndexSnapshot;
-import datapunk.lake.search.people.Roster;
+import datapunk.lake.search.people.PeopleRoster;
 import datapunk.lake.search.people.VisibleRecords;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Requests;
@@ -60,7 +60,7 @@ final class SearchVerticle extends VerticleBase {
     }
 
     private interface PeopleQuery<T> {
-        T run(Roster roster, VisibleRecords records) throws IOException;
+        T run(PeopleRoster roster, VisibleRecords records) throws IOException;
     }
 
     SearchVerticle(Bus bus, Accounts accounts, Consumer<Owner> updateIndex, Consumer<Owner> updateEmbeddings) {

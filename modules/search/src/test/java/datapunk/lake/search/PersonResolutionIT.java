@@ -200,6 +200,23 @@ class PersonResolutionIT {
     }
 
     @Test
+    void tooManyRecipientsRefuseOnlyTheList() throws Exception {
+        load(files.writeEmails(IntStream.range(0, 101)
+                .mapToObj(email -> IntStream.range(0, 500)
+                        .mapToObj(i -> email + "x" + i + "@a.example")
+                        .collect(Collectors.joining(",\n ", FROM_USER + "To: ", "")))
+                .toArray(String[]::new)));
+        assertEquals(
+                "people-too-many",
+                assertThrows(FaultException.class, () -> list(Order.NAME))
+                        .fault()
+                        .code());
+        assertEquals(1, read("100x499@a.example").records());
+        link("me", "jan@example.org", false);
+        assertEquals(List.of(), list(Order.NAME));
+    }
+
+    @Test
     void cancelledFutureAndRemovedRecordsAreNoContact() throws Exception {
         String maja = "ATTENDEE:mailto:maja@example.org";
         load(

@@ -19,7 +19,7 @@ public final class PersonFilter {
     private final VisibleRecords records;
     private final RosterCache rosters;
     private final boolean isLinked;
-    private @Nullable Roster roster;
+    private @Nullable PeopleRoster roster;
 
     /** With {@code isLinked}, names and IDs mean people as their pages show them. */
     public PersonFilter(VisibleRecords records, RosterCache rosters, boolean isLinked) {
@@ -42,7 +42,7 @@ public final class PersonFilter {
         if (!records.hasContacts()) {
             return words;
         }
-        Roster all = readRoster();
+        PeopleRoster all = readRoster();
         String name = PersonNames.fold(text);
         Set<PersonId> exact = all.contacts().findByName(text);
         List<Person> only = exact.size() == 1 && PersonNames.isFull(text)
@@ -86,7 +86,7 @@ public final class PersonFilter {
                 .toList();
     }
 
-    private Roster readRoster() throws IOException {
+    private PeopleRoster readRoster() throws IOException {
         if (roster == null) {
             roster = rosters.read(records);
         }

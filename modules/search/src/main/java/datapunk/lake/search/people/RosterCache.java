@@ -11,28 +11,29 @@ import java.util.Map;
 
 /** Keeps an account's last rosters until the data changes or the heap runs short. Thread-safe. */
 public final class RosterCache {
-    private final Map<Object, SoftReference<Roster>> byRights = new HashMap<>();
+    private final Map<Object, SoftReference<PeopleRoster>> byRights = new HashMap<>();
     private SoftReference<Object> state = new SoftReference<>(List.of());
 
     /** Returns the current roster for a caller. Blocks. */
-    public Roster read(VisibleRecords records) throws IOException {
+    public PeopleRoster read(VisibleRecords records) throws IOException {
         return read(records, records.snapshot().readContacts());
     }
 
-    private synchronized Roster read(VisibleRecords records, ContactApi.Contacts contacts) throws IOException {
+    private synchronized PeopleRoster read(VisibleRecords records, ContactApi.Contacts contacts) throws IOException {
         Object current = List.of(records.snapshot().identifyItems(), contacts);
         if (!current.equals(state.get())) {
             byRights.clear();
             state = new SoftReference<>(current);
         }
-        SoftReference<Roster> kept = byRights.get(records.identifyRights());
-        Roster roster = kept == null ? null : kept.get();
+        SoftReference<PeopleRoster> kept = byRights.get(records.identifyRights());
+        PeopleRoster roster = kept == null ? null : kept.get();
         if (roster == null) {
             // Links are part of the address book, except for those that say who the user is.
             List<LinkPerson> links = contacts.links().stream()
                     .filter(link -> records.hasContacts() || link.person().equals(PersonId.ME.text()))
                     .toList();
-            roster = new Roster(records, new LinkedContacts(contacts.index().retain(records::hasCard), links));
+            roster = new PeopleRoster(
+                    records, new LinkedContacts(contacts.index().retain(records::hasCard), links));
             byRights.put(records.identifyRights(), new SoftReference<>(roster));
         }
         return roster;

@@ -74,6 +74,7 @@ public final class PeopleCommand implements Runnable {
 
     @Command(name = "list", description = "List your contacts and the people whom you have written to or called.")
     void list(@Mixin GlobalOptions options, @Mixin ListOptions list) {
+        options.json |= shared.json;
         if (list.limit < 1 || list.limit > LARGEST_PAGE) {
             throw new UsageException("Invalid --limit \"" + list.limit + "\". Use 1 to " + LARGEST_PAGE + ".");
         }
@@ -95,6 +96,7 @@ public final class PeopleCommand implements Runnable {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "PERSON", arity = "1..*", description = PERSON) List<String> words,
             @Option(names = "--zone", paramLabel = "ZONE", description = ZONE) @Nullable String zoneName) {
+        options.json |= shared.json;
         ZoneId zone = ZoneArgument.parse(zoneName);
         String name = PersonLinks.requireName(String.join(" ", words));
         try (var lake = options.requireRunning()) {
@@ -113,6 +115,7 @@ public final class PeopleCommand implements Runnable {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "PERSON", description = PERSON) String person,
             @Parameters(paramLabel = "OTHER", description = ALIAS) String other) {
+        options.json |= shared.json;
         edit(options, person, links -> links.link(List.of(other)));
     }
 
@@ -122,6 +125,7 @@ public final class PeopleCommand implements Runnable {
             @Parameters(paramLabel = "PERSON", description = PERSON) String person,
             @Parameters(paramLabel = "OTHER", description = "An alias, suggestion or contact from people show.")
                     String other) {
+        options.json |= shared.json;
         edit(options, person, links -> links.unlink(other));
     }
 
@@ -130,6 +134,7 @@ public final class PeopleCommand implements Runnable {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "PERSON", description = PERSON) String person,
             @Parameters(paramLabel = "OTHER", description = "The second person.") String other) {
+        options.json |= shared.json;
         edit(options, person, links -> links.merge(other));
     }
 
@@ -137,6 +142,7 @@ public final class PeopleCommand implements Runnable {
     void me(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ALIAS", arity = "0..*", description = ALIAS) @Nullable List<String> aliases) {
+        options.json |= shared.json;
         if (aliases != null) {
             edit(options, PersonId.ME.text(), links -> links.link(aliases));
             return;

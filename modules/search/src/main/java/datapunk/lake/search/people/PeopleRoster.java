@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All people that one caller can see, at one state of the index, the contacts and the edits. Thread-safe. */
-public final class Roster {
+public final class PeopleRoster {
     private static final int NAMED_CANDIDATES = 5;
     private static final Fault UNKNOWN = Fault.missing(
             "person-unknown",
@@ -31,10 +31,13 @@ public final class Roster {
     private final List<Person> people;
     private final Map<PersonId, List<Person>> byId = new HashMap<>();
     private final PeopleList list;
+    private final boolean isListComplete;
 
-    Roster(VisibleRecords records, LinkedContacts contacts) throws IOException {
+    PeopleRoster(VisibleRecords records, LinkedContacts contacts) throws IOException {
         this.contacts = contacts;
-        this.people = new PersonResolver(contacts, new AliasCensus(records, contacts).run()).resolve();
+        AliasCensus.Result census = new AliasCensus(records, contacts).run();
+        this.isListComplete = census.writtenTo().size() <= AliasCensus.MOST_RECIPIENTS;
+        this.people = new PersonResolver(contacts, census).resolve();
         for (Person person : people) {
             Stream.concat(Stream.of(person.id()), person.listAliases().stream())
                     .distinct()
@@ -46,6 +49,14 @@ public final class Roster {
 
     /** Returns a page of the listed people. */
     public PeoplePage list(VisibleRecords records, PeopleApi.ListPeople request) throws IOException {
+        if (!isListComplete) {
+            throw Fault.user(
+                            "people-too-many",
+                            "People cannot be listed, because you have written to more than "
+                                    + AliasCensus.MOST_RECIPIENTS
+                                    + " addresses. Remove the sender of mass emails from your own addresses.")
+                    .exception();
+        }
         return list.readPage(records, request);
     }
 
