@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ${sys:lake.command:-./lake} people --sort recent",
             "  ${sys:lake.command:-./lake} people show \"Maja Holm\"",
-            "  ${sys:lake.command:-./lake} people link \"Maja Holm\" whatsapp:Maja"
+            "  ${sys:lake.command:-./lake} people link \"Maja Holm\" photos:Maja"
         })
 public final class PeopleCommand implements Runnable {
     private static final String PERSON = "A name, an email address, a phone number or an ID from the list.";
