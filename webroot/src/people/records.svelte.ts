@@ -13,6 +13,9 @@ interface RecordFilter {
 /** The element that has the list of records. */
 export const RECORDS_ID = 'person-records'
 
+/** The first page is small, so that it appears quickly. */
+const FIRST_PAGE_SIZE = 100
+
 /** The filter in the URL. */
 export function recordFilter(): RecordFilter {
   const { kind = '', year = '' } = router.route.options ?? {}
@@ -35,7 +38,7 @@ export class RecordPages extends Loaded<SearchResponse> {
     async function next(shown: SearchResponse | undefined, signal: AbortSignal): Promise<SearchResponse> {
       const { person, kind, year, limit } = filter()
       const period = year ? { from: `${year}-01-01`, to: `${Number(year) + 1}-01-01` } : {}
-      const page = await search({ q: '', parse: false, zone: viewerZone(), sort: 'newest', person, kind: kind || PERSON_KINDS.join(), limit, after: shown?.next ?? '', ...period }, signal)
+      const page = await search({ q: '', parse: false, zone: viewerZone(), sort: 'newest', person, kind: kind || PERSON_KINDS.join(), limit: shown ? limit : Math.min(limit, FIRST_PAGE_SIZE), after: shown?.next ?? '', ...period }, signal)
       return { ...page, results: [...(shown?.results ?? []), ...page.results] }
     }
     super({

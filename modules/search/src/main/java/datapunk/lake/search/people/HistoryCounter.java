@@ -36,6 +36,8 @@ final class HistoryCounter {
     private final Map<Integer, int[]> years = new HashMap<>();
     private final int[] sent = new int[Kinds.COUNT];
     private final int[] received = new int[Kinds.COUNT];
+    private long lastDay = Long.MIN_VALUE;
+    private int[] lastYearCounts = {};
 
     /** The person, or else the user as the sender. */
     private record Occurrence(boolean isPerson, Role role) {}
@@ -73,6 +75,15 @@ final class HistoryCounter {
                 !records.snapshot().isCurrent());
     }
 
+    /** Neighbouring documents are usually of the same day. */
+    private int[] findYearCounts(long day) {
+        if (day != lastDay) {
+            lastDay = day;
+            lastYearCounts = years.computeIfAbsent(LocalDate.ofEpochDay(day).getYear(), _ -> new int[Kinds.COUNT]);
+        }
+        return lastYearCounts;
+    }
+
     private void add(Columns document, List<Occurrence> occurrences) throws IOException {
         int kind = document.kind();
         int record = total.records();
@@ -89,9 +100,7 @@ final class HistoryCounter {
         sent[kind] += isSent ? 1 : 0;
         received[kind] += isReceived ? 1 : 0;
         if (time != FeedItem.NO_TIME) {
-            int year = LocalDate.ofEpochDay(Math.floorDiv(time + records.offset(), Fix.DAY))
-                    .getYear();
-            years.computeIfAbsent(year, _ -> new int[Kinds.COUNT])[kind]++;
+            findYearCounts(Math.floorDiv(time + records.offset(), Fix.DAY))[kind]++;
         }
         if (kind == PHOTO && showsPlaces) {
             locations.add(document, records.offset());

@@ -3,6 +3,7 @@ package datapunk.lake.search.people;
 import datapunk.lake.bus.search.LinkedPerson.Reason;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.Participant;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.util.List;
@@ -29,11 +30,17 @@ public final class PersonFilter {
     }
 
     /** The records of the person with an ID, or else those that {@link #matchName} finds. */
-    public Query matchIdOrName(String text) throws IOException {
+    public Query matchIdOrName(String text, boolean onlyPhotos) throws IOException {
         boolean isId = PersonId.parse(text)
                 .filter(id -> isLinked || id.type() == PersonId.Type.CONTACT)
                 .isPresent();
-        return isId ? Documents.ofAliases(listAliases(readRoster().require(records, text))) : matchName(text);
+        if (!isId) {
+            return matchName(text);
+        }
+        // Reading a long chat only to filter it out would take longer than finding the photos.
+        return Documents.ofAliases(listAliases(readRoster().require(records, text)).stream()
+                .filter(alias -> !onlyPhotos || alias.text().startsWith(Participant.PHOTOS + ":"))
+                .toList());
     }
 
     /** The records in which a name or address has these words, and the records of the contacts whose name has them. */

@@ -27,7 +27,8 @@ final class Counter {
         this.offset = offset;
     }
 
-    void add(Columns document) throws IOException {
+    /** Counts a result, and returns its time. */
+    long add(Columns document) throws IOException {
         kinds[document.kind()]++;
         long time = document.time(offset);
         if (time != FeedItem.NO_TIME) {
@@ -38,6 +39,19 @@ final class Counter {
                 otherDays.merge(day, 1, Integer::sum);
             }
         }
+        return time;
+    }
+
+    /** A time before which none of this many newest results lies, or the smallest value. */
+    long findStartOfNewest(int results) {
+        int left = results;
+        for (int day = USUAL_DAYS - 1; day >= 0; day--) {
+            left -= usualDays[day];
+            if (left <= 0) {
+                return day * Fix.DAY - offset;
+            }
+        }
+        return Long.MIN_VALUE;
     }
 
     Counts counts() {

@@ -38,7 +38,7 @@ record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isW
     static List<Integer> bestByWords(Matcher matcher, Query query) throws IOException {
         List<Integer> best = new ArrayList<>();
         Map<Repeat, Integer> seen = new HashMap<>();
-        List<Candidate> candidates = matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS);
+        List<Candidate> candidates = matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS, _ -> true);
         for (Candidate candidate : candidates) {
             // Beside whole words, a mere prefix is too weak to count: "sleep" is not about the sleepiest village.
             if (candidate.score() == WordQuery.PREFIX_SCORE

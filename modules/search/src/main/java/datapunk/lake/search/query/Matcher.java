@@ -8,6 +8,7 @@ import datapunk.lake.search.index.IndexSnapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.IntPredicate;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
@@ -64,7 +65,7 @@ final class Matcher {
     }
 
     void forEach(Query query, Visitor visitor) throws IOException {
-        visit(query, ScoreMode.COMPLETE_NO_SCORES, visitor);
+        visit(query, ScoreMode.COMPLETE_NO_SCORES, _ -> true, visitor);
     }
 
     /** The matching documents. Without any condition, no doc values are read. */
@@ -93,43 +94,54 @@ final class Matcher {
         }
     }
 
-    /** The first documents after a cursor, in order. */
-    List<Candidate> top(Query query, Sort sort, int limit, @Nullable Candidate after, Match match) throws IOException {
+    /** The first documents after a cursor, in order. No doc values are read for those that are no candidates. */
+    List<Candidate> top(
+            Query query, Sort sort, int limit, @Nullable Candidate after, Match match, IntPredicate candidates)
+            throws IOException {
         var best = new PriorityQueue<>(Candidate.BEST_FIRST.reversed());
         boolean isScored = sort == Sort.RELEVANCE;
-        visit(query, isScored ? ScoreMode.TOP_SCORES : ScoreMode.COMPLETE_NO_SCORES, (doc, columns, scorer) -> {
-            float score = isScored ? scorer.score() : 0;
-            Candidate worst = best.size() == limit ? best.element() : null;
-            if (worst != null && score < worst.score()) {
-                scorer.setMinCompetitiveScore(worst.score());
-                return;
-            }
-            long timeRank = Candidate.timeRank(columns.time(filter.offset()), sort);
-            long version = columns.version();
-            if ((after == null || after.compareTo(score, timeRank, version) > 0)
-                    && (worst == null || worst.compareTo(score, timeRank, version) < 0)) {
-                best.add(new Candidate(doc, score, timeRank, version, match));
-                if (best.size() > limit) {
-                    best.remove();
-                }
-            }
-        });
+        visit(
+                query,
+                isScored ? ScoreMode.TOP_SCORES : ScoreMode.COMPLETE_NO_SCORES,
+                candidates,
+                (doc, columns, scorer) -> {
+                    float score = isScored ? scorer.score() : 0;
+                    Candidate worst = best.size() == limit ? best.element() : null;
+                    if (worst != null && score < worst.score()) {
+                        scorer.setMinCompetitiveScore(worst.score());
+                        return;
+                    }
+                    long timeRank = Candidate.timeRank(columns.time(filter.offset()), sort);
+                    long version = columns.version();
+                    if ((after == null || after.compareTo(score, timeRank, version) > 0)
+                            && (worst == null || worst.compareTo(score, timeRank, version) < 0)) {
+                        best.add(new Candidate(doc, score, timeRank, version, match));
+                        if (best.size() > limit) {
+                            best.remove();
+                        }
+                    }
+                });
         return best.stream().sorted(Candidate.BEST_FIRST).toList();
     }
 
-    private void visit(Query query, ScoreMode mode, Visitor visitor) throws IOException {
+    private void visit(Query query, ScoreMode mode, IntPredicate candidates, Visitor visitor) throws IOException {
         var own = new BooleanQuery.Builder().add(query, Occur.MUST);
         snapshot.head().foreignStreams().forEach(stream -> own.add(Documents.ofStream(stream), Occur.MUST_NOT));
         Weight weight = searcher.createWeight(searcher.rewrite(own.build()), mode, 1);
         for (LeafReaderContext leaf : snapshot.reader().leaves()) {
             BulkScorer scorer = weight.bulkScorer(leaf);
             if (scorer != null) {
-                scorer.score(collector(leaf, visitor), leaf.reader().getLiveDocs(), 0, DocIdSetIterator.NO_MORE_DOCS);
+                scorer.score(
+                        collector(leaf, candidates, visitor),
+                        leaf.reader().getLiveDocs(),
+                        0,
+                        DocIdSetIterator.NO_MORE_DOCS);
             }
         }
     }
 
-    private LeafCollector collector(LeafReaderContext leaf, Visitor visitor) throws IOException {
+    private LeafCollector collector(LeafReaderContext leaf, IntPredicate candidates, Visitor visitor)
+            throws IOException {
         var columns = new Columns(leaf.reader());
         return new LeafCollector() {
             private @Nullable Scorable scorer;
@@ -141,7 +153,10 @@ final class Matcher {
 
             @Override
             public void collect(int doc) throws IOException {
-                if (scorer != null && leaf.docBase + doc != excluded && filter.matches(columns.at(doc))) {
+                if (scorer != null
+                        && leaf.docBase + doc != excluded
+                        && candidates.test(leaf.docBase + doc)
+                        && filter.matches(columns.at(doc))) {
                     visitor.visit(leaf.docBase + doc, columns, scorer);
                 }
             }

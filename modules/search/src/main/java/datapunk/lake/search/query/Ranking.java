@@ -6,6 +6,7 @@ import datapunk.lake.bus.search.SearchResults.Counts;
 import datapunk.lake.search.index.Columns;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +22,19 @@ final class Ranking {
     /** Lifts fused scores above any BM25 score. */
     private static final float FUSED_SCALE = 1e12f;
 
+    private static final int BLOCK_DOCUMENTS = 256;
+
     private final Matcher matcher;
     private final Query words;
     private final Sort sort;
     private final Match wordMatch;
     private final FixedBitSet isFused;
     private final List<Candidate> fused = new ArrayList<>();
+    private final Counter counter;
     private final Counts counts;
+
+    /** The time of the newest match in each block of documents. */
+    private final long[] newest;
 
     /** {@code wordMatch} is the reason given for a match of the query. */
     Ranking(Matcher matcher, Query words, Match wordMatch, Fusion fusion, Sort sort) throws IOException {
@@ -40,12 +47,15 @@ final class Ranking {
         scores.keySet().forEach(isFused::set);
         Map<Integer, Match> matches = new HashMap<>();
         fusion.byMeaning().forEach(neighbour -> matches.put(neighbour.doc(), Match.MEANING));
-        var counter = new Counter(matcher.filter().offset());
+        counter = new Counter(matcher.filter().offset());
+        newest = new long[isFused.length() / BLOCK_DOCUMENTS + 1];
+        Arrays.fill(newest, Long.MIN_VALUE);
         matcher.forEach(words, (doc, columns, _) -> {
             if (isFused.get(doc)) {
                 matches.merge(doc, Match.WORDS, (_, _) -> Match.BOTH);
             } else {
-                counter.add(columns);
+                int block = doc / BLOCK_DOCUMENTS;
+                newest[block] = Math.max(newest[block], counter.add(columns));
             }
         });
         for (var entry : scores.entrySet()) {
@@ -71,7 +81,17 @@ final class Ranking {
                 .filter(one -> after == null || Candidate.BEST_FIRST.compare(after, one) < 0)
                 .toList();
         boolean isEnough = (sort == Sort.RELEVANCE && first.size() >= limit) || counts.total() == fused.size();
-        List<Candidate> rest = isEnough ? List.of() : matcher.top(words, sort, limit + fused.size(), after, wordMatch);
+        // Documents come mostly oldest first, so without this bound each would replace one of the newest so far.
+        long start = sort == Sort.NEWEST && after == null ? counter.findStartOfNewest(limit) : Long.MIN_VALUE;
+        List<Candidate> rest = isEnough
+                ? List.of()
+                : matcher.top(
+                        words,
+                        sort,
+                        limit + fused.size(),
+                        after,
+                        wordMatch,
+                        doc -> newest[doc / BLOCK_DOCUMENTS] >= start);
         return Stream.concat(first.stream(), rest.stream().filter(one -> !isFused.get(one.doc())))
                 .sorted(Candidate.BEST_FIRST)
                 .limit(limit)

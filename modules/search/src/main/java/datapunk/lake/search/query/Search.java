@@ -11,6 +11,7 @@ import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
@@ -76,7 +77,8 @@ public final class Search {
         }
         List<Query> people = new ArrayList<>();
         if (!request.filters().person().isBlank()) {
-            people.add(persons.matchIdOrName(request.filters().person()));
+            boolean onlyPhotos = request.filters().kinds().equals(List.of(ObservationKind.MEDIA.code()));
+            people.add(persons.matchIdOrName(request.filters().person(), onlyPhotos));
         }
         for (String name : parsed.values(ParsedQuery.PERSON)) {
             people.add(persons.matchName(name));

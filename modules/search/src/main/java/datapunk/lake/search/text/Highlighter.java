@@ -36,21 +36,28 @@ public final class Highlighter {
 
     /** The best passage of the first text that has a match, or else the beginning of the first text. */
     public Text snippet(List<String> texts) {
-        for (String text : texts) {
+        for (String text : hasWords() ? texts : List.<String>of()) {
             for (int from = 0; from < text.length(); from = boundary(text, from + PART_CHARS - SNIPPET_CHARS)) {
-                String part = part(text, from);
+                String part = part(text, from, PART_CHARS);
                 List<Token> matches = matches(part);
                 if (!matches.isEmpty()) {
                     return passage(part, matches, from > 0, from + PART_CHARS < text.length());
                 }
             }
         }
-        return passage(
-                part(texts.getFirst(), 0), List.of(), false, texts.getFirst().length() > PART_CHARS);
+        String text = texts.getFirst();
+        // Unless it is mostly white space, a short beginning is enough.
+        String start = part(text, 0, SNIPPET_CHARS + LEAD_CHARS);
+        boolean isEnough = start.length() > SNIPPET_CHARS + 1 || text.length() <= SNIPPET_CHARS;
+        return passage(isEnough ? start : part(text, 0, PART_CHARS), List.of(), false, text.length() > PART_CHARS);
     }
 
-    private static String part(String text, int from) {
-        return SPACE.matcher(text.substring(from, boundary(text, from + PART_CHARS)))
+    private boolean hasWords() {
+        return !stems.isEmpty() || !words.isEmpty() || !prefixes.isEmpty();
+    }
+
+    private static String part(String text, int from, int length) {
+        return SPACE.matcher(text.substring(from, boundary(text, from + length)))
                 .replaceAll(" ")
                 .strip();
     }
@@ -92,7 +99,7 @@ public final class Highlighter {
     }
 
     private List<Token> matches(String text) {
-        if (stems.isEmpty() && words.isEmpty() && prefixes.isEmpty()) {
+        if (!hasWords()) {
             return List.of();
         }
         List<Token> tokens = Tokens.of(text);
