@@ -9,19 +9,14 @@
   import ResultRow from '../search/ResultRow.svelte'
   import { w } from '../words'
   import { count } from '../words/format'
-  import { filterRecords, recordFilter, RecordPages, RECORDS_ID } from './records.svelte'
+  import { filterRecords, isFolded, recordFilter, type RecordPages, RECORDS_ID, ROWS } from './records.svelte'
 
   /** The records of all sources in one list by date. */
-  let { person }: { person: History } = $props()
+  let { person, pages }: { person: History; pages: RecordPages } = $props()
 
-  const ROWS = 40
-  /** A row can stand for many messages, so a page needs far more records than it has rows. */
-  const FOLDED_PAGE_SIZE = 400
   const { kind, year } = $derived(recordFilter())
-  const isFolded = $derived(!kind || kind === 'chat')
-  const pages = new RecordPages(() => ({ person: person.id, kind, year, limit: isFolded ? FOLDED_PAGE_SIZE : ROWS }))
   const hits = $derived(pages.value?.results ?? [])
-  const rows = $derived(kind === 'media' ? mergeRows([], hits) : recordRows(hits, isFolded && !!pages.value?.next))
+  const rows = $derived(kind === 'media' ? mergeRows([], hits) : recordRows(hits, isFolded(kind) && !!pages.value?.next))
   const counts = $derived(year ? person.years.find((one) => String(one.year) === year)?.kinds : Object.fromEntries(person.kinds.map((one) => [one.kind, one.records])))
   let length = $derived.by(() => {
     void [kind, year]

@@ -2,7 +2,7 @@
   import ArrowLeft from '@lucide/svelte/icons/arrow-left'
   import { ApiError } from '../api/http'
   import * as api from '../api/people'
-  import { displayName, linkEdit, ME, withoutSource } from '../logic/people'
+  import { displayName, isContactId, linkEdit, ME, withoutSource } from '../logic/people'
   import { formatRoute, type Route } from '../logic/url'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
@@ -18,6 +18,7 @@
   import PersonChats from './PersonChats.svelte'
   import PersonPhotos from './PersonPhotos.svelte'
   import PersonRecords from './PersonRecords.svelte'
+  import { loadRecordList } from './records.svelte'
   import YearChart from './YearChart.svelte'
 
   /** One person across all sources, or the user's own names and addresses. */
@@ -36,6 +37,8 @@
   const loaded = new Loaded({ key: () => id, load, isPending: (found) => found.indexing })
   const person = $derived(loaded.value)
   const isMe = $derived(person?.id === ME)
+  // A contact's ID needs no resolving, so its records load together with the history.
+  const records = loadRecordList(() => (isContactId(id) ? id : person && !isMe ? person.id : ''))
   const name = $derived(isMe ? w.chats.you : person ? displayName(person, person.address) : w.pages.people)
   const otherNames = $derived([...new Set(person?.cards.map((card) => card.name))].filter((other) => other && other !== name))
   let isMerging = $state(false)
@@ -89,7 +92,7 @@
         </Aliases>
         {#if has('chat', 'call')}<PersonChats id={person.id} />{/if}
       </div>
-      {#if person.records}<PersonRecords {person} />{/if}
+      {#if person.records}<PersonRecords {person} pages={records} />{/if}
     </div>
     {#if isMerging}<MergeDialog id={person.id} {name} onclose={() => (isMerging = false)} />{/if}
   {/if}

@@ -13,8 +13,16 @@ interface RecordFilter {
 /** The element that has the list of records. */
 export const RECORDS_ID = 'person-records'
 
+/** How many rows the list shows at first, and adds at a time. */
+export const ROWS = 40
+
+/** A row can stand for many messages, so a page needs far more records than it has rows. */
+const FOLDED_PAGE_SIZE = 400
+
 /** The first page is small, so that it appears quickly. */
 const FIRST_PAGE_SIZE = 100
+
+export const isFolded = (kind: string): boolean => !kind || kind === 'chat'
 
 /** The filter in the URL. */
 export function recordFilter(): RecordFilter {
@@ -30,13 +38,14 @@ export function filterRecords(changed: Partial<RecordFilter>, reveal = false): v
   list?.scrollIntoView()
 }
 
-/** A person's records, newest first and page by page. Create it while a component initialises. */
+/** A person's records, newest first and page by page. It waits while the person is empty. Create it while a component initialises. */
 export class RecordPages extends Loaded<SearchResponse> {
   more: () => void
 
   constructor(filter: () => RecordFilter & { person: string; limit: number }) {
     async function next(shown: SearchResponse | undefined, signal: AbortSignal): Promise<SearchResponse> {
       const { person, kind, year, limit } = filter()
+      if (!person) return new Promise(() => {})
       const period = year ? { from: `${year}-01-01`, to: `${Number(year) + 1}-01-01` } : {}
       const page = await search({ q: '', parse: false, zone: viewerZone(), sort: 'newest', person, kind: kind || PERSON_KINDS.join(), limit: shown ? limit : Math.min(limit, FIRST_PAGE_SIZE), after: shown?.next ?? '', ...period }, signal)
       return { ...page, results: [...(shown?.results ?? []), ...page.results] }
@@ -49,3 +58,7 @@ export class RecordPages extends Loaded<SearchResponse> {
     this.more = () => void this.extend(next)
   }
 }
+
+/** The records that match the filter in the URL. */
+export const loadRecordList = (person: () => string): RecordPages =>
+  new RecordPages(() => ({ person: person(), ...recordFilter(), limit: isFolded(recordFilter().kind) ? FOLDED_PAGE_SIZE : ROWS }))
