@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.heavy.HeavyLake;
 import datapunk.lake.bench.heavy.HeavyLife;
+import datapunk.lake.bench.heavy.PersonTimings;
 import datapunk.lake.bench.heavy.RequestSweep;
 import datapunk.lake.bench.heavy.SweepReport;
 import datapunk.lake.testkit.FileTree;
@@ -88,11 +89,16 @@ final class HeavyBench implements Callable<Integer> {
         RequestSweep.run(lake, life, new RequestSweep.Scope(only, Duration.ofSeconds(pagingSeconds), false), report);
         JsonObject totals = report.summarise();
         require(totals.getInteger("operations") > 0, "No operation matches --only \"" + only + "\".");
+        if (report.hasCalled("/api/people/{id}/history")) {
+            lake.restartWithoutThumbnails();
+            totals.mergeIn(new PersonTimings(lake.process()).measure());
+        }
         totals.forEach(
                 total -> ServerBench.say(String.format(Locale.ROOT, "%-16s %8s", total.getKey(), total.getValue())));
         if (json) {
             System.out.println(JsonObject.of("share", life.share())
                     .mergeIn(report.toJson())
+                    .mergeIn(totals)
                     .encode());
         }
     }

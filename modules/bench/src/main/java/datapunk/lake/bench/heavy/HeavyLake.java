@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,18 @@ public final class HeavyLake implements AutoCloseable {
         process.close();
         process = LakeProcess.start(jar, flags, folder.resolve("data"), settings);
         awaitDerived();
+    }
+
+    /**
+     * Restarts with an image decoder that only waits. The photos without a picture are tried again after each start,
+     * which would keep the processors busy.
+     */
+    public void restartWithoutThumbnails() throws IOException, InterruptedException {
+        Path programs = Files.createDirectories(folder.resolve("bin"));
+        Path decoder = Files.writeString(programs.resolve("vipsthumbnail"), "#!/bin/sh\nexec sleep 60\n");
+        Files.setPosixFilePermissions(decoder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        settings.put("PATH", programs + ":" + System.getenv("PATH"));
+        restart();
     }
 
     @Override

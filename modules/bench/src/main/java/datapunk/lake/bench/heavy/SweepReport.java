@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Collects the results of a sweep, and prints a line for each as it arrives. */
 public final class SweepReport {
@@ -102,6 +103,12 @@ public final class SweepReport {
 
     void addMemory(double megabytes) {
         peakMegabytes = Math.max(peakMegabytes, megabytes);
+    }
+
+    /** Whether the server has an operation, and the sweep has included it. */
+    public boolean hasCalled(String operation) {
+        return IntStream.range(0, calls.size())
+                .anyMatch(i -> calls.getJsonObject(i).getString("operation").equals(operation));
     }
 
     /** Returns the totals. */
