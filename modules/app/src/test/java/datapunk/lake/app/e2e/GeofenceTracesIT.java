@@ -28,14 +28,16 @@ import org.junit.jupiter.api.io.TempDir;
  * are those in {@code docs/using/geofences.md}.
  */
 class GeofenceTracesIT {
-    private static final Path TRACES = Fixtures.folder().resolveSibling("cases/traces");
+
     private static final List<String> PHONES = List.of("android-2", "android-3", "ios-2", "ios-3");
 
+    private static Path traces;
     private static LakeUnderTest lake;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        assumeTrue(Files.exists(TRACES), "no traces beside the fixtures");
+        traces = Fixtures.folder().resolveSibling("cases/traces");
+        assumeTrue(Files.exists(traces), "no traces beside the fixtures");
         lake = LakeUnderTest.fresh(folder);
     }
 
@@ -55,7 +57,7 @@ class GeofenceTracesIT {
 
     private static List<JsonObject> read(String phone, String file, String array) throws IOException {
         return new JsonObject(
-                        Files.readString(TRACES.resolve("mobilitynet-" + phone).resolve(file)))
+                        Files.readString(traces.resolve("mobilitynet-" + phone).resolve(file)))
                 .getJsonArray(array).stream().map(JsonObject.class::cast).toList();
     }
 
@@ -134,7 +136,7 @@ class GeofenceTracesIT {
     @Test
     void theHistoryHasTheStaysOfYearsBeforeTheGeofenceWasDrawn() throws IOException {
         var owner = new GeofenceAccount(lake, 1, lake.token());
-        lake.load(TRACES.resolve("mobilitynet-android-3/Records.json"));
+        lake.load(traces.resolve("mobilitynet-android-3/Records.json"));
         List<Visit> stays = drawStays(owner, "android-3");
         for (Visit stay : stays) {
             List<Visit> found = owner.get("/api/geofences/" + stay.geofence + "/visits").getJsonArray("visits").stream()
