@@ -147,9 +147,9 @@ class PeopleIT {
     }
 
     private static JsonObject callTool(GeofenceAccount key, String tool, String arguments) {
-        String call = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'%s','arguments':%s}}";
-        JsonObject result = MemberLake.json(200, key.send("POST", "/mcp", call.formatted(tool, arguments)))
-                .getJsonObject("result");
+        String call = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'%s','arguments':%s}}"
+                .formatted(tool, arguments);
+        JsonObject result = MemberLake.json(200, key.send("POST", "/mcp", call)).getJsonObject("result");
         assertFalse(result.getBoolean("isError"), result::encode);
         return result.getJsonObject("structuredContent");
     }
