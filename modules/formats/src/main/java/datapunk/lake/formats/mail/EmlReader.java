@@ -36,10 +36,10 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 4 has the corrections of version 4 of mbox. */
+    /** Version 5 has the corrections of version 5 of mbox. */
     @Override
     public int version() {
-        return 4;
+        return 5;
     }
 
     @Override

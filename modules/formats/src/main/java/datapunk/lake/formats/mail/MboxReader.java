@@ -29,10 +29,13 @@ public final class MboxReader implements FormatReader {
                 "transport headers; attachments stay in their files");
     }
 
-    /** Version 4 replaces a date in the future, and keeps different emails with the same ID and time apart. */
+    /**
+     * Version 4 replaces a date in the future, and keeps different emails with the same ID and time apart. Version 5
+     * reads nested comments in addresses.
+     */
     @Override
     public int version() {
-        return 4;
+        return 5;
     }
 
     @Override
