@@ -1,0 +1,85 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.kind.KindGroup;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** The calls of {@code search} that answer questions, only from the data that the caller may read. */
+public final class AnswersApi {
+    /** The most rows on one page. */
+    public static final int MAX_ROWS = 1_000;
+
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    /** Answers a structured question; faults {@code question-invalid}, {@code name-unknown} and {@code api-key-forbidden}. */
+    public static final Call<Compute, Outcome> COMPUTE = new Call<>("search.answer.compute", DEADLINE);
+
+    /** Answers the text of a search. The outcome is empty if it is no question, or one that the caller may not ask. */
+    public static final Call<Interpret, Outcome> INTERPRET = new Call<>("search.answer.interpret", DEADLINE);
+
+    /** Returns a few questions that the caller's data can answer. */
+    public static final Call<Suggest, SuggestedQuestions> SUGGEST = new Call<>("search.questions.suggest", DEADLINE);
+
+    private AnswersApi() {}
+
+    /**
+     * Who asks.
+     *
+     * @param zone of today, of days without a known location, and of all days if places may not be read
+     * @param generation the latest that the caller has seen, or 0
+     */
+    public record Asker(Owner owner, Set<KindGroup> allowed, ZoneId zone, long generation) {}
+
+    /** Requests an answer with a page of rows. Without a limit, it has ten, or all countries or stays. */
+    public record Compute(Asker asker, HistoryQuery query, int offset, OptionalInt limit) implements BusMessage {}
+
+    /** Requests the answer that belongs above the results of a search. */
+    public record Interpret(SearchRequest search, long generation) implements BusMessage {}
+
+    /** Requests questions in German or else in English. */
+    public record Suggest(Asker asker, boolean inGerman) implements BusMessage {}
+
+    /** Texts to search for. */
+    public record SuggestedQuestions(List<String> questions) implements BusMessage {}
+
+    /** An answer, or why a question that was understood has none. */
+    public record Outcome(
+            @JsonField(omitEmpty = true) Optional<HistoryAnswer> answer,
+            @JsonField(omitEmpty = true) Optional<Unanswered> unanswered)
+            implements BusMessage {
+        /** The text is no question. */
+        public static final Outcome NONE = new Outcome(Optional.empty(), Optional.empty());
+    }
+
+    /** A question without an answer. An ambiguous one has up to ten candidates. */
+    public record Unanswered(
+            @JsonField(hyphens = true) Reason reason,
+            HistoryQuery interpretation,
+            @JsonField(omitEmpty = true) List<Candidate> candidates) {}
+
+    /** Why there is no answer. */
+    public enum Reason {
+        /** Several people, places or artists have the name. */
+        AMBIGUOUS,
+        /** The period has no data for the subject. */
+        NO_DATA,
+        /** There is data, but no record meets the conditions. */
+        NO_MATCH,
+        /** The search index does not have the latest changes yet. */
+        INDEXING,
+        /** The search did not wait for the answer. {@link AnswersApi#COMPUTE} waits longer. */
+        LATE
+    }
+
+    /** One meaning of an ambiguous name, with a town or address that tells it apart, and the question about it. */
+    public record Candidate(
+            String name, @JsonField(omitEmpty = true) String detail, HistoryQuery interpretation) {}
+}

@@ -1,0 +1,98 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.json.JsonField;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The answer to a {@link HistoryQuery}.
+ *
+ * @param interpretation the question, with names in full and the measure that was used
+ * @param value for a count, total, average or largest; for a first or last record only if a measure was asked for
+ * @param unit of the value and of the rows' values
+ * @param date the local day for at, first, last and largest
+ * @param totalRows the number of rows on all pages, for a rank or list
+ * @param evidence up to ten records; for first, last and largest, the answer itself comes first
+ */
+public record HistoryAnswer(
+        HistoryQuery interpretation,
+        @JsonField(omitEmpty = true) Optional<Number> value,
+        @JsonField(omitEmpty = true) String unit,
+        @JsonField(omitEmpty = true) Optional<LocalDate> date,
+        @JsonField(omitEmpty = true) List<Row> rows,
+        @JsonField(value = "total_rows", omitEmpty = true) OptionalInt totalRows,
+        List<Evidence> evidence,
+        @JsonField(inline = true) Gaps gaps) {
+
+    /** A row of a table. */
+    public sealed interface Row {}
+
+    /**
+     * A row of a rank. Its name may be a day, the Monday of a week, {@code 2022-10}, a year, or the code of a weekday,
+     * mode or sport.
+     *
+     * @param code of a country
+     * @param id of a place or person
+     * @param detail the artist of a track, the town of a place or the country of a town
+     * @param date the last day that counts towards it
+     */
+    public record GroupRow(
+            String name,
+            @JsonField(omitEmpty = true) String code,
+            @JsonField(omitEmpty = true) String id,
+            @JsonField(omitEmpty = true) String detail,
+            long value,
+            @JsonField(omitEmpty = true) Optional<LocalDate> date)
+            implements Row {}
+
+    /**
+     * A stay, move, workout or other record. The name of a move is that of its ends, as in {@code Home – Work}.
+     *
+     * @param id of a workout, message or photo
+     * @param zone the time zone at its start
+     * @param date the local day of its start
+     * @param value its amount in the measure that the list is sorted by
+     */
+    public record RecordRow(
+            String name,
+            @JsonField(omitEmpty = true) String town,
+            @JsonField(omitEmpty = true) String id,
+            @JsonField(omitEmpty = true) String mode,
+            @JsonField(omitEmpty = true) String sport,
+            Instant start,
+            Instant end,
+            String zone,
+            LocalDate date,
+
+            @JsonField(value = "distance_m", omitEmpty = true)
+            Optional<Long> metres,
+
+            @JsonField(omitEmpty = true) Optional<Long> value)
+            implements Row {}
+
+    /** A record behind an answer. It has an ID if it is a search result, and may name its place, person or title. */
+    public record Evidence(
+            LocalDate date,
+            @JsonField(omitEmpty = true) String id,
+            @JsonField(omitEmpty = true) String name) {}
+
+    /**
+     * What an answer cannot account for.
+     *
+     * @param days the days of the period, between the first and last record, without location, steps or sleep
+     * @param recordsWithoutValue the matching records that lack the measure, such as a workout without a distance
+     * @param dataFrom the first day with location, steps or sleep, if the period begins earlier
+     * @param dataTo the last such day, if the period and today are both later
+     */
+    public record Gaps(
+            @JsonField("days_without_data") int days,
+            @JsonField("records_without_value") int recordsWithoutValue,
+
+            @JsonField(value = "data_from", omitEmpty = true)
+            Optional<LocalDate> dataFrom,
+
+            @JsonField(value = "data_to", omitEmpty = true) Optional<LocalDate> dataTo) {}
+}

@@ -1,0 +1,120 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.json.JsonField;
+import java.time.DayOfWeek;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The conditions of a {@link HistoryQuery}, which all must hold. Empty values do not filter. An ID overrides its name.
+ *
+ * @param place a country, region, town or named place; or a place and its area, separated by a comma
+ * @param placeId an ID from {@code /api/places}, or the ISO code of a country
+ * @param service a chat service, such as {@code whatsapp}
+ */
+public record HistoryConditions(
+        @JsonField(omitEmpty = true) String place,
+        @JsonField(value = "place_id", omitEmpty = true) String placeId,
+        @JsonField(omitEmpty = true) String person,
+        @JsonField(value = "person_id", omitEmpty = true) String personId,
+        @JsonField(omitEmpty = true) Optional<Channel> channel,
+        @JsonField(omitEmpty = true) Optional<Service> service,
+        @JsonField(omitEmpty = true) Optional<Direction> direction,
+        @JsonField(omitEmpty = true) Optional<Mode> mode,
+        @JsonField(omitEmpty = true) Optional<Sport> sport,
+        @JsonField(omitEmpty = true) String artist,
+        @JsonField(omitEmpty = true) String track,
+        @JsonField(omitEmpty = true) Set<DayOfWeek> weekdays) {
+
+    public HistoryConditions {
+        weekdays = Set.copyOf(weekdays);
+    }
+
+    /** A means of contact. {@code WRITTEN} is email and chat together. */
+    public enum Channel {
+        EMAIL,
+        CHAT,
+        CALL,
+        WRITTEN
+    }
+
+    /** A service for chats and calls. */
+    public enum Service {
+        WHATSAPP,
+        TELEGRAM,
+        SMS
+    }
+
+    /** Whether the user sent or received a message or call, or whether a move led to or from the place. */
+    public enum Direction {
+        SENT,
+        RECEIVED,
+        TO,
+        FROM
+    }
+
+    /** A mode of the timeline. */
+    public enum Mode {
+        WALK,
+        RUN,
+        CYCLE,
+        CAR,
+        BUS,
+        TRAIN,
+        FERRY,
+        PLANE
+    }
+
+    /** The sport of a workout. The last three are recognised by its title, and are also {@code WALK} or {@code OTHER}. */
+    public enum Sport {
+        RUN,
+        RIDE,
+        WALK,
+        SWIM,
+        SKI,
+        ROW,
+        OTHER,
+        HIKE,
+        YOGA,
+        STRENGTH
+    }
+
+    /** Whether a place is named. */
+    public boolean hasPlace() {
+        return !place.isEmpty() || !placeId.isEmpty();
+    }
+
+    /** Whether a person is named. */
+    public boolean hasPerson() {
+        return !person.isEmpty() || !personId.isEmpty();
+    }
+
+    /** The same for another place. */
+    public HistoryConditions withPlace(String name, String id) {
+        return new HistoryConditions(
+                name, id, person, personId, channel, service, direction, mode, sport, artist, track, weekdays);
+    }
+
+    /** The same for another person. */
+    public HistoryConditions withPerson(String name, String id) {
+        return new HistoryConditions(
+                place, placeId, name, id, channel, service, direction, mode, sport, artist, track, weekdays);
+    }
+
+    /** The same for another artist and track. */
+    public HistoryConditions withMusic(String artistName, String title) {
+        return new HistoryConditions(
+                place,
+                placeId,
+                person,
+                personId,
+                channel,
+                service,
+                direction,
+                mode,
+                sport,
+                artistName,
+                title,
+                weekdays);
+    }
+}
