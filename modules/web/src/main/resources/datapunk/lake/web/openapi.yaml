@@ -1310,6 +1310,7 @@ paths:
         - {name: place, in: query, description: 'A country, region, town or named place where you were at the time.', schema: {type: string}}
         - {name: like, in: query, description: 'The ID of a result, to find similar ones.', schema: {type: string}}
         - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
+        - {name: answer, in: query, description: 'Whether to add `answer` or `unanswered` to the first page if `q` is a question.', schema: {type: boolean, default: true}}
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1345,6 +1346,74 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SearchRecord'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/answers:
+    get:
+      tags: [search]
+      operationId: answerQuestion
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Answer a structured question about your history.
+      description: |
+        The fields of an `interpretation` are the parameters that ask it again. Days and times are those of the place
+        where you were. Unknown parameters are refused. A combination without a meaning fails with `question-invalid`,
+        an unknown name with `name-unknown`, and data that the key may not read with `api-key-forbidden`.
+      parameters:
+        - {name: operation, in: query, required: true, description: '`at` gives the stays of up to seven days, and `list` the records themselves.', schema: {type: string, enum: [at, first, last, count, total, average, largest, rank, list]}}
+        - {name: subject, in: query, required: true, description: 'What the question is about.', schema: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos]}}
+        - {name: measure, in: query, description: 'What is added up or compared. Each subject has a default.', schema: {type: string, enum: [count, distance, duration, days, nights]}}
+        - {name: by, in: query, description: 'The rows of a rank, the different things to count, or the unit of an average.', schema: {type: string, enum: [day, week, month, year, weekday, place, town, country, person, artist, track, mode, sport]}}
+        - {name: from, in: query, description: 'The first local day.', schema: {type: string, format: date}}
+        - {name: to, in: query, description: 'The last local day, which is included.', schema: {type: string, format: date}}
+        - {name: time, in: query, description: 'The local time as HH:mm, for `at`.', schema: {type: string}}
+        - {name: place, in: query, description: 'A country, region, town or named place.', schema: {type: string}}
+        - {name: place_id, in: query, description: 'An ID from `/api/places`, or the ISO code of a country. It overrides `place`.', schema: {type: string}}
+        - {name: person, in: query, description: 'A name, for `contact`.', schema: {type: string}}
+        - {name: person_id, in: query, description: 'A `PersonId`. It overrides `person`.', schema: {type: string}}
+        - {name: channel, in: query, description: 'For `contact`. `written` is email and chat together.', schema: {type: string, enum: [email, chat, call, written]}}
+        - {name: service, in: query, description: 'For `contact`.', schema: {type: string, enum: [whatsapp, telegram, sms]}}
+        - {name: direction, in: query, description: '`sent` or `received` for `contact`; `to` or `from` the place for `moves`.', schema: {type: string, enum: [sent, received, to, from]}}
+        - {name: mode, in: query, description: 'For `moves`.', schema: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}}
+        - {name: sport, in: query, description: 'For `workouts`.', schema: {type: string, enum: [run, ride, walk, swim, ski, row, other, hike, yoga, strength]}}
+        - {name: artist, in: query, description: 'For `plays`.', schema: {type: string}}
+        - {name: track, in: query, description: 'For `plays`.', schema: {type: string}}
+        - {name: weekdays, in: query, description: 'Comma-separated days, such as `saturday,sunday`.', schema: {type: string}}
+        - {name: zone, in: query, description: The time zone of today and of days without a known location., schema: {type: string, default: UTC}}
+        - {name: offset, in: query, description: The number of rows to skip., schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: 'The number of rows. By default, JSON has ten, or all countries or stays, and CSV has all rows.', schema: {type: integer, minimum: 1, maximum: 1000}}
+        - name: format
+          in: query
+          description: |
+            `csv` downloads the rows, or the one value. It fails with `question-unanswered` if there is no answer, and
+            with `answer-too-long` if there are more than 20,000 rows.
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The answer, or the reason why there is none.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AnswerOutcome'}
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/answers/suggestions:
+    get:
+      tags: [search]
+      operationId: suggestQuestions
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: List a few questions that your data can answer.
+      parameters:
+        - {name: language, in: query, description: The language of the questions., schema: {type: string, enum: [en, de], default: en}}
+        - {name: zone, in: query, description: The time zone of today., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: Texts for the parameter `q` of `/api/search`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SuggestedQuestions'}
         default: {$ref: '#/components/responses/Problem'}
   /api/mail/threads:
     get:
@@ -8092,6 +8161,8 @@ components:
       type: object
       required: [results, next, mode, total, counts, text, filters, corrections, indexing]
       properties:
+        answer: {$ref: '#/components/schemas/HistoryAnswer'}
+        unanswered: {$ref: '#/components/schemas/Unanswered'}
         results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
         next: {type: [string, 'null']}
         mode: {$ref: '#/components/schemas/SearchMode'}
@@ -8127,6 +8198,112 @@ components:
         unknown_operators: {type: array, items: {type: string}, description: 'Words such as `is:unread` that were searched as text. Absent if there are none.'}
         notice: {type: string, description: Why the requested mode could not be used.}
         indexing: {type: boolean, description: Whether some data is not in the word index yet.}
+    HistoryQuery:
+      type: object
+      description: A structured question. Its fields are the parameters of `/api/answers`.
+      required: [operation, subject]
+      properties:
+        operation: {type: string, enum: [at, first, last, count, total, average, largest, rank, list]}
+        subject: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos]}
+        measure: {type: string, enum: [count, distance, duration, days, nights]}
+        by: {type: string, enum: [day, week, month, year, weekday, place, town, country, person, artist, track, mode, sport]}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        time: {type: string}
+        place: {type: string}
+        place_id: {type: string}
+        person: {type: string}
+        person_id: {type: string}
+        channel: {type: string, enum: [email, chat, call, written]}
+        service: {type: string, enum: [whatsapp, telegram, sms]}
+        direction: {type: string, enum: [sent, received, to, from]}
+        mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
+        sport: {type: string, enum: [run, ride, walk, swim, ski, row, other, hike, yoga, strength]}
+        artist: {type: string}
+        track: {type: string}
+        weekdays: {type: array, items: {type: string, enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}}
+    AnswerOutcome:
+      type: object
+      description: It has exactly one of its fields.
+      properties:
+        answer: {$ref: '#/components/schemas/HistoryAnswer'}
+        unanswered: {$ref: '#/components/schemas/Unanswered'}
+    HistoryAnswer:
+      type: object
+      required: [interpretation, evidence, days_without_data, records_without_value]
+      properties:
+        interpretation: {$ref: '#/components/schemas/HistoryQuery'}
+        value: {type: number, description: 'For `count`, `total`, `average` and `largest`; for `first` and `last` only with a measure.'}
+        unit: {type: string, enum: [count, m, s, day, night], description: The unit of the value and of the values of the rows.}
+        date: {type: string, format: date, description: 'The local day, for `at`, `first`, `last` and `largest`.'}
+        rows:
+          type: array
+          description: Groups for `rank`, otherwise records.
+          items:
+            anyOf:
+              - {$ref: '#/components/schemas/AnswerGroupRow'}
+              - {$ref: '#/components/schemas/AnswerRecordRow'}
+        total_rows: {type: integer, description: 'The number of rows on all pages, for `rank` and `list`.'}
+        evidence: {type: array, items: {$ref: '#/components/schemas/AnswerEvidence'}, description: Up to ten records behind the answer.}
+        days_without_data: {type: integer, description: 'The days of the period, between the first and last record, without location, steps or sleep.'}
+        records_without_value: {type: integer, description: 'The matching records that lack the measure, such as a workout without a distance.'}
+        data_from: {type: string, format: date, description: 'The first day with data, if the period begins earlier.'}
+        data_to: {type: string, format: date, description: 'The last day with data, if the period and today are both later.'}
+    AnswerGroupRow:
+      type: object
+      required: [name, value]
+      properties:
+        name: {type: string, description: 'A name, a day, the Monday of a week, `2022-10`, a year, or the code of a weekday, mode or sport.'}
+        code: {type: string, description: The ISO code of a country.}
+        id: {type: string, description: The ID of a place or person.}
+        detail: {type: string, description: 'The artist of a track, the town of a place or the country of a town.'}
+        value: {type: integer, format: int64}
+        date: {type: string, format: date, description: The last day that counts towards it.}
+    AnswerRecordRow:
+      type: object
+      required: [name, start, end, zone, date]
+      properties:
+        name: {type: string}
+        town: {type: string}
+        id: {type: string, description: 'The ID of a workout, message or photo.'}
+        mode: {type: string}
+        sport: {type: string}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        zone: {type: string, description: The time zone at its start.}
+        date: {type: string, format: date, description: The local day of its start.}
+        distance_m: {type: integer, format: int64}
+        value: {type: integer, format: int64, description: Its amount in the measure that the list is sorted by.}
+    AnswerEvidence:
+      type: object
+      required: [date]
+      properties:
+        date: {type: string, format: date}
+        id: {type: string, description: The ID of a search result.}
+        name: {type: string, description: 'Its place, person or title.'}
+    Unanswered:
+      type: object
+      description: A question that was understood, but has no answer.
+      required: [reason, interpretation]
+      properties:
+        reason:
+          type: string
+          enum: [ambiguous, no-data, no-match, indexing, late]
+          description: '`late` means that the search did not wait for the answer. `/api/answers` waits longer.'
+        interpretation: {$ref: '#/components/schemas/HistoryQuery'}
+        candidates: {type: array, items: {$ref: '#/components/schemas/AnswerCandidate'}, description: Up to ten meanings of an ambiguous name.}
+    AnswerCandidate:
+      type: object
+      required: [name, interpretation]
+      properties:
+        name: {type: string}
+        detail: {type: string, description: A town or address that tells it apart.}
+        interpretation: {$ref: '#/components/schemas/HistoryQuery'}
+    SuggestedQuestions:
+      type: object
+      required: [questions]
+      properties:
+        questions: {type: array, items: {type: string}}
     Mailbox:
       type: object
       required: [name, address]
