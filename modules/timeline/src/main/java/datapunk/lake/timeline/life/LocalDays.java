@@ -17,11 +17,24 @@ public final class LocalDays {
         List<Span> spans = Span.of(stays, moves, localities);
         List<LocalDay> days = new ArrayList<>();
         long covered = Long.MIN_VALUE;
+        long inZoneUntil = Long.MIN_VALUE;
         for (Span span : spans) {
+            removeEarlyDay(days, span, inZoneUntil);
             add(days, span, covered);
+            inZoneUntil = Math.max(inZoneUntil, span.inZoneUntil());
             covered = Math.max(covered, span.end());
         }
         return withGaps(days, spans);
+    }
+
+    /** Removes a day that began on the way, at midnight in the old zone, if it has not yet begun at the destination. */
+    private static void removeEarlyDay(List<LocalDay> days, Span arrival, long inZoneUntil) {
+        if (days.size() > 1
+                && inZoneUntil <= days.getLast().start()
+                && days.get(days.size() - 2).end() == days.getLast().start()
+                && date(arrival.start(), arrival.zone()).isBefore(days.getLast().date())) {
+            days.removeLast();
+        }
     }
 
     /** Adds the days that begin with a span or during it. @param covered when the spans before it end */

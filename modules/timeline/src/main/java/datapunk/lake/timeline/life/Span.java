@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param start UTC milliseconds
  * @param end UTC milliseconds, after the start
+ * @param inZoneUntil the time until which the user is known to have been in the zone, or the smallest value
  */
-record Span(long start, long end, ZoneId zone) {
+record Span(long start, long end, ZoneId zone, long inZoneUntil) {
     Span {
         end = Math.max(end, start + 1);
     }
@@ -29,20 +30,20 @@ record Span(long start, long end, ZoneId zone) {
             Optional<Position> from = Position.startOf(move);
             Optional<Span> before = spans.isEmpty() ? Optional.empty() : Optional.of(spans.getLast());
             Optional<Stay> after = next < stays.size() ? Optional.of(stays.get(next)) : Optional.empty();
-            ZoneId zone = from.flatMap(localities::zoneOnLand)
-                    .or(() -> before.filter(span -> !Gap.isBetween(span.end, move.start()))
+            Optional<ZoneId> own = from.flatMap(localities::zoneOnLand);
+            ZoneId zone = own.or(() -> before.filter(span -> !Gap.isBetween(span.end, move.start()))
                             .map(Span::zone))
                     .or(() -> from.map(localities::zone))
                     .or(() -> before.map(Span::zone))
                     .or(() -> after.map(localities::zone))
                     .orElse(ZoneId.of("UTC"));
-            spans.add(new Span(move.start(), move.end(), zone));
+            spans.add(new Span(move.start(), move.end(), zone, own.isPresent() ? move.start() + 1 : Long.MIN_VALUE));
         }
         stays.subList(next, stays.size()).forEach(stay -> spans.add(of(stay, localities)));
         return spans;
     }
 
     private static Span of(Stay stay, Localities localities) {
-        return new Span(stay.start(), stay.end(), localities.zone(stay));
+        return new Span(stay.start(), stay.end(), localities.zone(stay), stay.end());
     }
 }

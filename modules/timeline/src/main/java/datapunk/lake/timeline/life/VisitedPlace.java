@@ -112,8 +112,7 @@ public record VisitedPlace(
                 .filter(n -> n != null)
                 .toList();
         Optional<String> name = most(stated, StatedName::name);
-        long minutes =
-                stays.stream().mapToLong(s -> (s.end() - s.start()) / 60_000).sum();
+        long minutes = stays.stream().mapToLong(s -> s.end() - s.start()).sum() / 60_000;
         return new VisitedPlace(
                 position.lon(),
                 position.lat(),

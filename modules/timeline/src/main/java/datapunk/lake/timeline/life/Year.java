@@ -37,7 +37,7 @@ public record Year(
     /** Collects one year. */
     private static final class Sum {
         final Map<TravelMode, Long> metres = new EnumMap<>(TravelMode.class);
-        final Map<TravelMode, Long> minutes = new EnumMap<>(TravelMode.class);
+        final Map<TravelMode, Long> millis = new EnumMap<>(TravelMode.class);
         final Set<String> countries = new LinkedHashSet<>();
         final Set<String> towns = new LinkedHashSet<>();
         final Set<Position> places = new LinkedHashSet<>();
@@ -67,9 +67,7 @@ public record Year(
             for (LocalDay day : life.daysOf(move)) {
                 sum(sums, day).metres.merge(move.mode(), day.metresOf(move), Long::sum);
             }
-            sum(sums, life.dayOf(move.start()))
-                    .minutes
-                    .merge(move.mode(), (move.end() - move.start()) / 60_000, Long::sum);
+            sum(sums, life.dayOf(move.start())).millis.merge(move.mode(), move.end() - move.start(), Long::sum);
         }
         for (Trip trip : life.trips()) {
             Sum sum = sum(sums, life.dayOf(trip.start()));
@@ -81,13 +79,19 @@ public record Year(
                 year,
                 sum.days,
                 sum.metres,
-                sum.minutes,
+                toMinutes(sum.millis),
                 sum.nightsAway,
                 sum.trips,
                 List.copyOf(sum.countries),
                 sum.towns.size(),
                 sum.places.size())));
         return years;
+    }
+
+    private static Map<TravelMode, Long> toMinutes(Map<TravelMode, Long> millis) {
+        Map<TravelMode, Long> minutes = new EnumMap<>(TravelMode.class);
+        millis.forEach((mode, total) -> minutes.put(mode, total / 60_000));
+        return minutes;
     }
 
     private static Sum sum(TreeMap<Integer, Sum> sums, LocalDay day) {

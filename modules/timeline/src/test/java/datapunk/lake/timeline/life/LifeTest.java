@@ -101,6 +101,48 @@ class LifeTest {
     }
 
     @Test
+    void midnightAtTheOriginOfAFlightAddsNoNightToATrip() {
+        Life life = from("2022-08-01T00:00:00Z")
+                .stay(COPENHAGEN, "2022-10-08T10:00:00Z")
+                .go(TravelMode.PLANE, "2022-10-08T23:00:00Z", 8_700_000)
+                .stay(TOKYO, "2022-10-21T02:00:00Z")
+                .go(TravelMode.PLANE, "2022-10-21T15:02:00Z", 8_700_000)
+                .go(TravelMode.TRAIN, "2022-10-21T16:00:00Z", 12_000)
+                .stay(COPENHAGEN, "2022-12-01T00:00:00Z")
+                .life();
+        LocalDay arrival = life.dayOf(life.trips().getFirst().end());
+        assertEquals(LocalDate.parse("2022-10-21"), arrival.date());
+        assertEquals(31, hours(arrival));
+        assertEquals("Europe/Copenhagen", life.dayOf(arrival.end()).zone().getId());
+        assertEquals(13, life.trips().getFirst().nights());
+    }
+
+    @Test
+    void aDayThatBeganBeforeTheDepartureRemainsAcrossTheDateLine() {
+        int[] honolulu = {-1_578_500_000, 213_100_000};
+        Life life = from("2022-10-20T00:00:00Z")
+                .stay(TOKYO, "2022-10-22T00:00:00Z")
+                .go(TravelMode.PLANE, "2022-10-22T07:00:00Z", 6_200_000)
+                .stay(honolulu, "2022-10-25T00:00:00Z")
+                .life();
+        assertEquals(
+                LocalDate.parse("2022-10-22"),
+                life.dayOf(at("2022-10-21T23:00:00Z")).date());
+    }
+
+    @Test
+    void totalsInMinutesKeepTheSecondsOfEachMoveAndStay() {
+        Life life = from("2019-05-06T08:00:00Z")
+                .stay(OFFICE, "2019-05-06T08:10:30Z")
+                .go(TravelMode.WALK, "2019-05-06T08:15:00Z", 300)
+                .stay(OFFICE, "2019-05-06T08:25:30Z")
+                .go(TravelMode.WALK, "2019-05-06T08:30:00Z", 300)
+                .life();
+        assertEquals(Map.of(TravelMode.WALK, 9L), Year.of(life).getFirst().minutes());
+        assertEquals(21, VisitedPlace.of(life, Map.of()).getFirst().minutes());
+    }
+
+    @Test
     void aNightBelongsToTheTownWithMostOfItsHours() {
         Life life = from("2019-05-06T10:00:00Z")
                 .stay(COPENHAGEN, "2019-05-06T23:00:00Z")
