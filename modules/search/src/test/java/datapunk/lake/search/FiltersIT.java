@@ -86,6 +86,21 @@ class FiltersIT extends QueryTestCase {
     }
 
     @Test
+    void aPeriodFindsThePlacesAndTripsWhereTheUserWasThen() {
+        SearchResults march = lake.search(automatic("kind:place March 2019"));
+        SearchHit home = march.hits().getFirst();
+        assertEquals("DK", home.where().country());
+        assertEquals(Optional.of(LocalDate.of(2019, 3, 31)), home.date());
+        assertEquals(List.of(LocalDate.of(2019, 3, 31)), march.counts().days());
+        assertEquals(List.of(), lake.titles(automatic("kind:place in:dk 5 April 2019")));
+        assertEquals(
+                Optional.of(LocalDate.of(2019, 4, 5)),
+                first(automatic("kind:place in:jp 5 April 2019")).date());
+        assertEquals("trip", first(automatic("kind:trip 7 April 2019")).kind());
+        assertEquals(List.of(), lake.titles(automatic("kind:trip 8 April 2019").zone("Europe/Copenhagen")));
+    }
+
+    @Test
     void largeTownsHaveTheirGermanNames() {
         assertEquals(List.of("jet lag", "ramen in japan"), lake.titles(automatic("Suchen in Kopenhagen")));
         assertEquals(

@@ -18,19 +18,21 @@ final class Counter {
     /** Days from 1970 to 2059 are counted in an array, and the rare others in a map. */
     private static final int USUAL_DAYS = 1 << 15;
 
+    private final RecordFilter filter;
     private final long offset;
     private final long[] kinds = new long[Kinds.COUNT];
     private final int[] usualDays = new int[USUAL_DAYS];
     private final Map<Long, Integer> otherDays = new HashMap<>();
 
-    Counter(long offset) {
-        this.offset = offset;
+    Counter(RecordFilter filter) {
+        this.filter = filter;
+        this.offset = filter.offset();
     }
 
     /** Counts a result, and returns its time. */
     long add(Columns document) throws IOException {
         kinds[document.kind()]++;
-        long time = document.time(offset);
+        long time = filter.readTime(document);
         if (time != FeedItem.NO_TIME) {
             long day = Math.floorDiv(time + offset, Fix.DAY);
             if (day >= 0 && day < USUAL_DAYS) {

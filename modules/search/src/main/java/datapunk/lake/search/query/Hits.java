@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param showsPlaces whether the caller may learn where the user was, which a local date would also reveal
  * @param zone the caller's, for records of which it is unknown where they happened
  */
-record Hits(IndexSnapshot snapshot, Highlighter highlighter, boolean showsPlaces, ZoneId zone) {
+record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter, boolean showsPlaces, ZoneId zone) {
 
     /** The results in the same order, without those whose record is gone. */
     List<SearchHit> of(List<Candidate> candidates) throws IOException {
@@ -51,7 +51,8 @@ record Hits(IndexSnapshot snapshot, Highlighter highlighter, boolean showsPlaces
         boolean isDate = item.wallClock()
                 && (item.kind() == ObservationKind.EVENT || item.feed().equals(Kinds.LAKE));
         ZoneId local = isDate || locality.timeZone().isEmpty() ? zone : ZoneId.of(locality.timeZone());
-        long start = item.key().start();
+        long indexed = item.key().start();
+        long start = item.kind() == ObservationKind.PLACE ? period.findVisit(item.version(), indexed) : indexed;
         Optional<Instant> time = start == FeedItem.NO_TIME
                 ? Optional.empty()
                 : Optional.of(Instant.ofEpochMilli(item.wallClock() ? WallClock.toInstant(start, local) : start));

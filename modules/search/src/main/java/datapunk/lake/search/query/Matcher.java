@@ -111,7 +111,7 @@ final class Matcher {
                         scorer.setMinCompetitiveScore(worst.score());
                         return;
                     }
-                    long timeRank = Candidate.timeRank(columns.time(filter.offset()), sort);
+                    long timeRank = Candidate.timeRank(filter.readTime(columns), sort);
                     long version = columns.version();
                     if ((after == null || after.compareTo(score, timeRank, version) > 0)
                             && (worst == null || worst.compareTo(score, timeRank, version) < 0)) {

@@ -47,7 +47,7 @@ final class Ranking {
         scores.keySet().forEach(isFused::set);
         Map<Integer, Match> matches = new HashMap<>();
         fusion.byMeaning().forEach(neighbour -> matches.put(neighbour.doc(), Match.MEANING));
-        counter = new Counter(matcher.filter().offset());
+        counter = new Counter(matcher.filter());
         newest = new long[isFused.length() / BLOCK_DOCUMENTS + 1];
         Arrays.fill(newest, Long.MIN_VALUE);
         matcher.forEach(words, (doc, columns, _) -> {
@@ -64,7 +64,7 @@ final class Ranking {
             fused.add(new Candidate(
                     entry.getKey(),
                     sort == Sort.RELEVANCE ? entry.getValue() * FUSED_SCALE : 0,
-                    Candidate.timeRank(columns.time(matcher.filter().offset()), sort),
+                    Candidate.timeRank(matcher.filter().readTime(columns), sort),
                     columns.version(),
                     matches.getOrDefault(entry.getKey(), Match.WORDS)));
         }

@@ -3,7 +3,6 @@ package datapunk.lake.search.query;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.IndexSnapshot;
@@ -24,7 +23,8 @@ import java.util.stream.Stream;
  * @param kinds a mask of {@link Kinds}
  * @param offset of the caller's zone in milliseconds, for wall-clock times and for counting days
  */
-record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Places.Filter> places, long offset) {
+record RecordFilter(
+        ReadableRecords readable, long kinds, PeriodFilter period, List<Places.Filter> places, long offset) {
     private static final int MAX_PLACES = 4;
 
     /** Everything that a caller may read. */
@@ -36,7 +36,12 @@ record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Pl
                         .getOffset()
                         .getTotalSeconds()
                 * 1_000L;
-        return new RecordFilter(ReadableRecords.load(allowed, snapshot), Kinds.ALL, Period.ALWAYS, List.of(), offset);
+        return new RecordFilter(
+                ReadableRecords.load(allowed, snapshot),
+                Kinds.ALL,
+                new PeriodFilter(Period.ALWAYS, snapshot, zone),
+                List.of(),
+                offset);
     }
 
     /** This filter with those of a request and those in its text. */
@@ -63,7 +68,7 @@ record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Pl
         return new RecordFilter(
                 readable,
                 andKinds(request, query).kinds(),
-                narrowed,
+                period.with(narrowed),
                 names.stream().map(known::filter).toList(),
                 offset);
     }
@@ -81,18 +86,18 @@ record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Pl
     }
 
     boolean matchesAll() {
-        return Long.bitCount(kinds & readable.kinds()) == Kinds.COUNT && period.always() && places.isEmpty();
+        return Long.bitCount(kinds & readable.kinds()) == Kinds.COUNT && period.matchesAll() && places.isEmpty();
     }
 
     boolean matches(Columns document) throws IOException {
         if ((kinds & (1L << document.kind())) == 0 || !readable.contains(document)) {
             return false;
         }
-        if (period.always() && places.isEmpty()) {
+        if (period.matchesAll() && places.isEmpty()) {
             return true;
         }
-        long time = document.time(offset);
-        if (!period.always() && (time == FeedItem.NO_TIME || !period.contains(time))) {
+        long time = readTime(document);
+        if (!period.matches(time, document)) {
             return false;
         }
         for (Places.Filter place : places) {
@@ -101,6 +106,10 @@ record RecordFilter(ReadableRecords readable, long kinds, Period period, List<Pl
             }
         }
         return true;
+    }
+
+    long readTime(Columns document) throws IOException {
+        return period.readTime(document, offset);
     }
 
     static RuntimeException invalid(String detail) {

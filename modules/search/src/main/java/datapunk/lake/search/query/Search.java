@@ -105,7 +105,12 @@ public final class Search {
         var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));
         ResultId.Found found = ResultId.parse(request.id()).find(visible);
         var plain = new Highlighter(Set.of(), Set.of(), List.of());
-        SearchHit hit = new Hits(snapshot, plain, request.allowed().contains(KindGroup.PLACES), ZoneOffset.UTC)
+        SearchHit hit = new Hits(
+                        snapshot,
+                        visible.filter().period(),
+                        plain,
+                        request.allowed().contains(KindGroup.PLACES),
+                        ZoneOffset.UTC)
                 .of(found.doc(), found.record(), Match.FILTER);
         return new SearchApi.FoundRecord(
                 request.id(),
@@ -197,7 +202,8 @@ public final class Search {
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */
     private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking, RequestScope scope) throws IOException {
-        var loader = new Hits(matcher.snapshot(), words.highlighter(), showsPlaces(), request.zone());
+        var loader = new Hits(
+                matcher.snapshot(), matcher.filter().period(), words.highlighter(), showsPlaces(), request.zone());
         SearchRequest.Page page = request.page();
         Candidate last = page.after()
                 .map(cursor -> Candidate.ofCursor(cursor, page.sort()))
