@@ -64,6 +64,7 @@ import datapunk.lake.web.receive.BodyMemory;
 import datapunk.lake.web.receive.MappingRoute;
 import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
+import datapunk.lake.web.search.AnswerRoutes;
 import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
@@ -241,7 +242,12 @@ final class WebRoutes {
     }
 
     private void guard(Router router, SignInHandler signInHandler) {
-        for (String path : List.of("/api/search", "/api/search/record", "/api/search/status")) {
+        for (String path : List.of(
+                "/api/search",
+                "/api/search/record",
+                "/api/search/status",
+                AnswerRoutes.PATH,
+                AnswerRoutes.SUGGESTIONS)) {
             router.get(path).handler(SignInHandler::admitKeys);
         }
         router.post("/api/search").handler(SignInHandler::admitKeys);
@@ -271,6 +277,7 @@ final class WebRoutes {
                         () -> phoneAddress.get().forShards())
                 .add(router);
         new SearchRoutes(bus).add(router);
+        new AnswerRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);

@@ -35,6 +35,8 @@ class KeyVerticleTest {
             "GET /api/search",
             "POST /api/search",
             "GET /api/search/record",
+            "GET /api/answers",
+            "GET /api/answers/suggestions",
             "GET /api/search/status",
             "GET /api/people/{id}/aliases",
             "GET /api/people/{id}/history",

@@ -15,6 +15,7 @@ import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.store.KeyApi;
@@ -54,6 +55,7 @@ class PinnedResponsesTest {
     private static final List<Class<?>> APIS = List.of(
             AccountApi.class,
             AlertApi.class,
+            AnswersApi.class,
             CacheApi.class,
             ClusterApi.class,
             DeletionApi.class,

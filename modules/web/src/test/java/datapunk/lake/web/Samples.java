@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Fills every component of a record with a value derived from its name, so that a new component shows in a response. */
 public enum Samples {
@@ -47,7 +49,8 @@ public enum Samples {
         return switch (type.getSimpleName()) {
             case "String" -> isFull ? name + (List.of("name", "title").contains(name) ? "\"\\\n</é😀" : "") : "";
             case "boolean" -> isFull == (number % 2 == 0);
-            case "int", "Integer" -> number;
+            case "int", "Integer", "Number" -> number;
+            case "OptionalInt" -> isFull ? OptionalInt.of(number) : OptionalInt.empty();
             case "long", "Long" -> isFull ? 5_000_000_000L + number : 0L;
             case "double" -> isFull ? number + 0.45678 : 0.0;
             case "OptionalLong" -> isFull ? OptionalLong.of(number) : OptionalLong.empty();
@@ -63,6 +66,14 @@ public enum Samples {
     }
 
     private Object createContainer(Type container, Type[] arguments, String name) {
+        if (container.equals(List.class)
+                && arguments[0] instanceof Class<?> type
+                && type.isInterface()
+                && type.isSealed()) {
+            return Stream.of(type.getPermittedSubclasses())
+                    .map(this::createRecord)
+                    .toList();
+        }
         Object element = create(arguments[0], name);
         if (container.equals(Optional.class)) {
             return Optional.of(element).filter(_ -> this == FULL);

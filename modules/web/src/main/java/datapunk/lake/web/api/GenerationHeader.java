@@ -11,14 +11,14 @@ import io.vertx.ext.web.RoutingContext;
  * The header {@code Lake-Generation}: the newest generation that a client has seen. A client that sends it back, to any
  * process, never gets an older answer.
  */
-final class GenerationHeader {
+public final class GenerationHeader {
     private static final String GENERATION = "Lake-Generation";
     private static final int DIGITS = 18;
 
     private GenerationHeader() {}
 
     /** The generation that the client has seen; 0 if the header is missing or not a number. */
-    static long read(RoutingContext ctx) {
+    public static long read(RoutingContext ctx) {
         String text = ctx.request().getHeader(GENERATION);
         return text != null && text.matches("[0-9]{1," + DIGITS + "}") ? Long.parseLong(text) : 0;
     }

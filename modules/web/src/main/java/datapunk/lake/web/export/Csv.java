@@ -11,10 +11,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One row for each element (RFC 4180), with a column for every field that any of them has. */
-final class Csv implements ExportFormat {
+public final class Csv implements ExportFormat {
     /** Text that a spreadsheet would evaluate; the last four are the full-width forms. */
     private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|\\s*[=+\\-@＝＋－＠]");
 
@@ -52,7 +53,7 @@ final class Csv implements ExportFormat {
     @Override
     public String header(String name) {
         columns = found.stream().sorted(Comparator.comparingInt(Csv::group)).toList();
-        return columns.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n"));
+        return formatRow(columns.stream());
     }
 
     private static int group(String column) {
@@ -68,7 +69,7 @@ final class Csv implements ExportFormat {
         if (!found.containsAll(row.keySet())) {
             throw new IllegalStateException("the list has gained a column during its export");
         }
-        return columns.stream().map(column -> cell(row.get(column))).collect(Collectors.joining(",", "", "\r\n"));
+        return formatRow(columns.stream().map(row::get));
     }
 
     @Override
@@ -87,6 +88,11 @@ final class Csv implements ExportFormat {
             }
         }
         return flat;
+    }
+
+    /** Formats one line, in which no text can run as a spreadsheet formula. */
+    public static String formatRow(Stream<? extends @Nullable Object> values) {
+        return values.map(Csv::cell).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     static String cell(@Nullable Object value) {

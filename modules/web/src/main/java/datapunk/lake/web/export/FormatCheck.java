@@ -37,7 +37,7 @@ public final class FormatCheck implements Handler<RoutingContext> {
 
     private static boolean isExported(String path) {
         String route = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        return route.equals("/api/export") || route.equals("/api/geofences") || EXPORTED.contains(route);
+        return List.of("/api/export", "/api/geofences", "/api/answers").contains(route) || EXPORTED.contains(route);
     }
 
     private static RuntimeException malformed(String sentence) {

@@ -91,6 +91,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("media-tool-missing", 422),
             Map.entry("media-unsupported", 422),
             Map.entry("map-unusable", 422),
+            Map.entry("question-unanswered", 422),
             Map.entry("tile-server-wrong", 422),
             Map.entry("upload-damaged", 422),
             Map.entry("upload-size", 422),

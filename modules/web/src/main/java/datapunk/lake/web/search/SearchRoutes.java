@@ -1,8 +1,13 @@
 package datapunk.lake.web.search;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.web.api.GenerationHeader;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -38,10 +43,17 @@ public final class SearchRoutes {
         var request =
                 SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
         boolean days = new Params(values).flag("days", false);
+        boolean wantsAnswer = new Params(values).flag("answer", true);
+        RequestScope scope = Responses.scopeOf(ctx);
+        Future<SearchResults> found = bus.ask(SearchApi.SEARCH, request, scope);
+        Future<Outcome> outcome = wantsAnswer
+                ? bus.ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, GenerationHeader.read(ctx)), scope)
+                        .otherwise(Outcome.NONE)
+                : Future.succeededFuture(Outcome.NONE);
         send(
                 ctx,
-                bus.ask(SearchApi.SEARCH, request, Responses.scopeOf(ctx))
-                        .map(results -> SearchJson.results(results, days)));
+                found.compose(results ->
+                        outcome.map(answer -> SearchJson.results(results, days).mergeIn(RecordJson.write(answer)))));
     }
 
     private void record(RoutingContext ctx) {
