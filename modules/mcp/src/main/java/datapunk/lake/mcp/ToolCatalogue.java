@@ -1,6 +1,7 @@
 package datapunk.lake.mcp;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.mcp.tool.AnswerTool;
 import datapunk.lake.mcp.tool.Arguments;
 import datapunk.lake.mcp.tool.DayTool;
 import datapunk.lake.mcp.tool.LakeView;
@@ -31,6 +32,7 @@ final class ToolCatalogue {
     private static final List<Tool> TOOLS = List.of(
             SearchTools.SEARCH,
             SearchTools.RECORD,
+            AnswerTool.TOOL,
             DayTool.TOOL,
             PeopleTools.PEOPLE,
             PeopleTools.PERSON,

@@ -110,7 +110,7 @@ class McpIT {
     void aKeyIsOfferedOnlyTheToolsThatItCanUse() {
         JsonObject listed = client.run(command(all));
         assertEquals("datapunk-lake", listed.getJsonObject("server").getString("name"));
-        assertEquals(12, listed.getJsonArray("tools").size());
+        assertEquals(13, listed.getJsonArray("tools").size());
         for (Object tool : listed.getJsonArray("tools")) {
             assertTrue(assertInstanceOf(JsonObject.class, tool)
                     .getJsonObject("annotations")
@@ -118,7 +118,14 @@ class McpIT {
         }
         String mail = accounts.key("mail");
         assertEquals(
-                List.of("search", "get_record", "get_day", "list_people", "get_person", "get_statistics"),
+                List.of(
+                        "search",
+                        "get_record",
+                        "answer_question",
+                        "get_day",
+                        "list_people",
+                        "get_person",
+                        "get_statistics"),
                 column(client.run(command(mail)), "tools", "name"));
         assertError("It may read: mail.", mail, "list_trips", "{}");
         assertError("It may read: mail.", mail, "list_places", "{}");

@@ -10,6 +10,7 @@ final class ToolCases {
     private static final String CALLS = """
             search | {'query':'ramen'} | {word}
             get_record | {'id':'{result}'} | The soup of {word}
+            answer_question | {'operation':'rank','subject':'visits','by':'place'} | {word}
             get_day | {'date':'2019-04-02'} | {word}
             list_people | {} | {word}
             get_person | {'id':'{person}'} | {word}

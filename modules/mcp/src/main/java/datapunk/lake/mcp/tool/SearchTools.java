@@ -1,11 +1,15 @@
 package datapunk.lake.mcp.tool;
 
+import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
@@ -29,7 +33,8 @@ public final class SearchTools {
             """
             Search the user's emails, notes, documents, appointments, contacts, photos, web history, places and trips \
             by words and by meaning. Returns excerpts, and counts of all matches by kind and year. Give a query, \
-            filters or both. If the result has next_cursor, there are more. Use get_record for a whole text.""",
+            filters or both. If the result has next_cursor, there are more. Use get_record for a whole text. If the query \
+            is a question that the lake understands, the result also has answer or unanswered, as in answer_question.""",
             Tool.ANY_KIND,
             new InputSchema()
                     .text(
@@ -109,7 +114,12 @@ public final class SearchTools {
                         arguments.flag("linked", false)),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
                 zone);
-        return results(view.bus().ask(SearchApi.SEARCH, request, view.request()).await(), zone);
+        Future<Outcome> outcome = view.bus()
+                .ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, 0), view.request())
+                .otherwise(Outcome.NONE);
+        SearchResults found =
+                view.bus().ask(SearchApi.SEARCH, request, view.request()).await();
+        return RecordJson.write(outcome.await()).mergeIn(results(found, zone));
     }
 
     private static JsonObject results(SearchResults found, ZoneId zone) {
