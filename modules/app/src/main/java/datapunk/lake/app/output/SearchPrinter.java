@@ -27,8 +27,16 @@ public final class SearchPrinter {
         this.zone = zone;
     }
 
-    /** Prints a page of results, and how the query was understood. */
+    /** Prints the answer to a question, a page of results, and how the query was understood. */
     public void results(JsonObject page) {
+        List<String> answer = AnswerText.format(page);
+        if (!answer.isEmpty()) {
+            answer.forEach(out::say);
+            if (page.getLong("total") == 0) {
+                return;
+            }
+            out.say("");
+        }
         List<JsonObject> results = objects(page, "results");
         for (JsonObject result : results) {
             out.say(join(
@@ -136,7 +144,7 @@ public final class SearchPrinter {
         return code.replace('_', ' ');
     }
 
-    private static String join(String separator, String... parts) {
+    static String join(String separator, String... parts) {
         return Stream.of(parts).filter(part -> part != null && !part.isEmpty()).collect(Collectors.joining(separator));
     }
 

@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ${sys:lake.command:-./lake} search ramen in Tokyo 2019",
+            "  ${sys:lake.command:-./lake} search where was I on 3 May 2019",
             "  ${sys:lake.command:-./lake} search --kind mail --sort newest -- hotel -newsletter"
         })
 public final class SearchCommand implements Callable<Integer> {
