@@ -1,13 +1,9 @@
 package datapunk.lake.mcp.tool;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
-import datapunk.lake.bus.UnreadBody;
-import datapunk.lake.bus.cache.AskSince;
-import datapunk.lake.bus.cache.CacheApi;
-import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.cache.CachedJsonReader;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
@@ -17,9 +13,6 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,17 +23,12 @@ import java.util.UUID;
 /** One caller's access to the lake: the account, and the kinds of data that the caller may read. Queries block. */
 public final class LakeView {
     private static final int PAGE = 10_000;
-    private static final JsonFactory JSON = new JsonFactory();
-
-    /** Parsed JSON takes about this many times the memory of its text. */
-    private static final long PARSED_SIZE = 4;
 
     private final Bus bus;
     private final Owner owner;
     private final Set<KindGroup> allowed;
     private final RequestScope request;
-    /** Holds the memory of the last response. It is given up before the next query, which may have to wait. */
-    private RequestScope parsed = RequestScope.NONE;
+    private final CachedJsonReader reader;
 
     /** The access of one request. */
     public LakeView(Bus bus, Owner owner, Set<KindGroup> allowed, RequestScope request) {
@@ -48,6 +36,7 @@ public final class LakeView {
         this.owner = owner;
         this.allowed = allowed;
         this.request = request;
+        this.reader = new CachedJsonReader(bus, request, 0);
     }
 
     RequestScope request() {
@@ -108,25 +97,7 @@ public final class LakeView {
 
     /** The unfiltered response to a query, through the cache. */
     JsonObject query(Question question) {
-        parsed.close();
-        parsed = request.openChild();
-        try (UnreadBody body = load(question)) {
-            bus.results().run(owner, parsed, memory -> {
-                memory.add(PARSED_SIZE * body.size());
-                return body;
-            });
-            return (JsonObject) JacksonCodec.fromParser(JSON.createParser(body), Object.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private UnreadBody load(Question question) {
-        RequestScope scope = request.openChild();
-        Answer answer = bus.ask(CacheApi.ANSWER, new AskSince(question, 0), scope)
-                .await()
-                .answer();
-        return bus.results().hold(answer.body(), scope);
+        return reader.read(question);
     }
 
     /** All pages of a list of the timeline. */
