@@ -117,6 +117,23 @@ public final class EntryQuestions {
         }
     }
 
+    /**
+     * The latest few thousand plays of a period, as {@link Listening} counts them. Each of {@code plays} is its start,
+     * its length in milliseconds or 0, and an index into {@code tracks}: artist, title, and both in a form that is the
+     * same in all services. The artist is empty unless it is music. Any further plays start {@code before}.
+     */
+    public record Plays(Owner owner, Period period, String zone) implements Question {
+        @Override
+        public Scope scope() {
+            return Scope.of(Period.ALWAYS, Set.of(ObservationKind.WATCH));
+        }
+
+        @Override
+        public String words() {
+            return "plays, " + period.words();
+        }
+    }
+
     /** All that sources state of an entry. @param id as {@code /api/entries} gives it for this time zone */
     public record Entry(Owner owner, String id, String zone) implements Question {
         @Override

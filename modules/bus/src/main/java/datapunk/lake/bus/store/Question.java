@@ -269,6 +269,25 @@ public interface Question extends BusMessage {
         }
     }
 
+    /**
+     * The timeline around a period, without paths and sources. It has these arrays of arrays, in order of time:
+     * {@code days} (epoch day, start, end, zone), {@code stays} (start, end, site, whether it counts for its country),
+     * {@code moves} (start, end, first site, last site, mode, metres) and {@code nights} (epoch day of the morning,
+     * site). A site is -1 or an index into {@code sites} (longitude and latitude in 1e-7 degrees, place ID, name).
+     * {@code earlier} and {@code later} say whether the timeline goes on beyond them.
+     */
+    record Outline(Owner owner, Period period) implements Question {
+        @Override
+        public Scope scope() {
+            return LifePart.SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "outline, " + period.words();
+        }
+    }
+
     /** A place with all its visits. @param id as {@code /api/places} gives it */
     record PlaceVisits(Owner owner, String id) implements Question {
         @Override

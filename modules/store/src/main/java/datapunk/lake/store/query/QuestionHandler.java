@@ -16,10 +16,12 @@ import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
 import datapunk.lake.store.query.entry.ListeningAnswer;
+import datapunk.lake.store.query.entry.PlaysAnswer;
 import datapunk.lake.store.query.entry.WorkoutAnswer;
 import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.gallery.GalleryAnswers;
 import datapunk.lake.store.query.life.LifeAnswer;
+import datapunk.lake.store.query.life.OutlineAnswer;
 import datapunk.lake.store.query.life.OverviewAnswer;
 import datapunk.lake.store.query.life.PlaceAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -50,6 +52,7 @@ public final class QuestionHandler {
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
             entry(EntryQuestions.ViewingProfiles.class, (snapshot, _) -> BackgroundItems.listProfiles(snapshot)),
             entry(EntryQuestions.Listening.class, ListeningAnswer::of),
+            entry(EntryQuestions.Plays.class, PlaysAnswer::write),
             entry(GalleryQuestions.Page.class, GalleryAnswers::page),
             entry(GalleryQuestions.Days.class, GalleryAnswers::days),
             entry(GalleryQuestions.Albums.class, GalleryAnswers::albums),
@@ -68,6 +71,7 @@ public final class QuestionHandler {
             entry(VitalQuestions.Workouts.class, WorkoutsAnswer::of),
             entry(VitalQuestions.Workout.class, WorkoutAnswer::of),
             entry(Question.Overview.class, OverviewAnswer::of),
+            entry(Question.Outline.class, OutlineAnswer::write),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),
             entry(Question.GeofenceHistory.class, VisitHistory::read),
             entry(Question.Life.class, LifeAnswer::of));

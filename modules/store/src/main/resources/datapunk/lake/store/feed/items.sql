@@ -36,7 +36,9 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
                  from jsonb_each_text(i.attributes)
                  where value is not null and lower(key) in (
                      'service', 'direction', 'system', 'sender', 'senderaddress', 'addresses', 'from', 'in-reply-to',
-                     'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence'))
+                     'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call'))
+           || case when s.kind = 'call' and i.t_end > i.start
+                   then array['seconds:' || extract(epoch from i.t_end - i.start)::bigint] end
        end
 from (
     select i.*,

@@ -7,6 +7,7 @@ with albums as materialized (
     where s.shard_key = $1 and s.kind = 'memory' and s.feed = 'google.photos' and i.attributes ->> 'folder' is not null
 )
 select p.n, p.utc_day as day, x.stream, photo_time(p.stored) as t, null::timestamptz as t_start, p.id,
+       null::timestamptz as t_end,
        md5(concat_ws('/', p.title, x.body, x.people, x.links, x.labels, o.is_wall_clock, st_astext(o.geom)))::uuid as payload,
        p.title, x.body, x.people, x.links, o.geom,
        jsonb_strip_nulls(jsonb_build_object('folder', x.labels, 'utcAssumed', nullif(o.is_wall_clock, false))) as attributes

@@ -46,7 +46,7 @@ public final class ListeningAnswer {
     }
 
     /** Disjoint periods that cover the wanted days with plays. A day more on each side covers wall-clock times. */
-    private static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
+    static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
         List<Period> batches = new ArrayList<>();
         long items = 0;
         for (Row row :

@@ -73,12 +73,11 @@ final class ListeningTally {
         Told best = records.getFirst();
         Play play = best.play().orElseThrow();
         long length = best.entry().end() - best.entry().start();
-        boolean hasLength = length > 0 || best.entry().source().startsWith(WITH_LENGTHS);
-        if (hasLength && length < MIN_MILLIS) {
+        if (isSkipped(best)) {
             skipped++;
             return;
         }
-        withoutLength += hasLength ? 0 : 1;
+        withoutLength += length > 0 ? 0 : 1;
         total.add(length);
         if (play.medium() == Medium.MUSIC) {
             String artist = Play.fold(play.artist());
@@ -87,6 +86,11 @@ final class ListeningTally {
         } else {
             count(shows, Play.fold(best.details().text()), best.details().text(), "", length);
         }
+    }
+
+    static boolean isSkipped(Told play) {
+        long length = play.entry().end() - play.entry().start();
+        return length < MIN_MILLIS && (length > 0 || play.entry().source().startsWith(WITH_LENGTHS));
     }
 
     /** Returns the name as it was first written. Plays without a name are only in the totals. */
