@@ -100,9 +100,7 @@ public final class PeopleRoster {
 
     List<Person> find(VisibleRecords records, PersonId id) throws IOException {
         List<Person> known = (byId.containsKey(id) ? List.of(id) : contacts.findByCard(id))
-                .stream()
-                        .flatMap(one -> byId.getOrDefault(one, List.of()).stream())
-                        .toList();
+                .stream().flatMap(one -> findKnown(one).stream()).toList();
         if (!known.isEmpty()) {
             return known;
         }
@@ -127,6 +125,10 @@ public final class PeopleRoster {
         };
     }
 
+    List<Person> findKnown(PersonId alias) {
+        return byId.getOrDefault(alias, List.of());
+    }
+
     private List<Person> findByAlias(Predicate<AliasUsage> condition) {
         return people.stream()
                 .filter(person ->
@@ -135,7 +137,7 @@ public final class PeopleRoster {
     }
 
     /** A contact's name comes first, then part of a listed person's name, then anybody's name. */
-    private List<Person> findByName(String text) {
+    List<Person> findByName(String text) {
         String name = PersonNames.fold(text);
         Set<PersonId> carded = contacts.findByName(text);
         return Stream.<Predicate<Person>>of(

@@ -1,0 +1,189 @@
+package datapunk.lake.search.answer;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.HistoryConditions;
+import datapunk.lake.bus.search.HistoryConditions.Channel;
+import datapunk.lake.bus.search.HistoryConditions.Direction;
+import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.HistoryQuery.Grouping;
+import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.search.subject.PlaceCondition;
+import datapunk.lake.search.subject.SubjectRules;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Fills in the defaults of a structured question, and refuses combinations that have no meaning. */
+final class QueryValidator {
+    private static final int MAX_DAYS_AT = 7;
+    private static final int MAX_NAME = 300;
+    private static final Set<String> SHARED_CONDITIONS = Set.of("place", "place_id", "weekdays");
+    private static final Set<Subject> WITH_TIMES =
+            Set.of(Subject.VISITS, Subject.MOVES, Subject.CONTACT, Subject.WORKOUTS, Subject.PLAYS, Subject.PHOTOS);
+
+    private QueryValidator() {}
+
+    /** Returns the complete question; fault {@code question-invalid}. */
+    static HistoryQuery complete(HistoryQuery given) {
+        boolean isCountries = given.subject() == Subject.COUNTRIES;
+        boolean isDailyAverage = given.operation() == Operation.AVERAGE
+                && given.by().equals(Optional.of(Grouping.DAY))
+                && hasOneRecordPerDay(given);
+        var query = new HistoryQuery(
+                given.operation(),
+                given.subject(),
+                given.measure().or(() -> chooseMeasure(given)),
+                isCountries && given.by().isEmpty()
+                        ? Optional.of(Grouping.COUNTRY)
+                        : given.by().filter(_ -> !isDailyAverage),
+                given.from(),
+                given.operation() == Operation.AT ? given.to().or(given::from) : given.to(),
+                given.time(),
+                given.conditions());
+        checkPeriod(query);
+        checkSubject(query);
+        checkOperation(query);
+        return query;
+    }
+
+    private static Optional<Measure> chooseMeasure(HistoryQuery query) {
+        List<Measure> measures = SubjectRules.of(query.subject()).measures();
+        Measure counted = measures.contains(Measure.COUNT) ? Measure.COUNT : measures.getFirst();
+        return switch (query.operation()) {
+            case AT, FIRST, LAST, LIST -> Optional.empty();
+            case COUNT -> Optional.of(counted);
+            case RANK -> Optional.of(query.subject() == Subject.COUNTRIES ? Measure.DAYS : counted);
+            case TOTAL, AVERAGE, LARGEST -> Optional.of(measures.getFirst());
+        };
+    }
+
+    private static void checkPeriod(HistoryQuery query) {
+        require(
+                Stream.of(query.from(), query.to())
+                        .flatMap(Optional::stream)
+                        .allMatch(day -> day.getYear() >= 1800 && day.getYear() < 2200),
+                "`from` and `to` must be in the years 1800 to 2199.");
+        long days = ChronoUnit.DAYS.between(
+                        query.from().orElse(LocalDate.MIN), query.to().orElse(LocalDate.MAX))
+                + 1;
+        require(days > 0, "`to` must not be before `from`.");
+        boolean isAt = query.operation() == Operation.AT;
+        require(!isAt || days <= MAX_DAYS_AT, "`at` needs `from`, and covers at most " + MAX_DAYS_AT + " days.");
+        query.time()
+                .ifPresent(time -> require(
+                        isAt && days == 1 && time.matches("([01]\\d|2[0-3]):[0-5]\\d"),
+                        "`time` must be like 14:30, and needs the operation `at` and one day."));
+    }
+
+    private static void checkSubject(HistoryQuery query) {
+        SubjectRules rules = SubjectRules.of(query.subject());
+        String subject = RecordJson.toCode(query.subject());
+        HistoryConditions conditions = query.conditions();
+        RecordJson.write(conditions).getMap().forEach((name, value) -> {
+            require(
+                    SHARED_CONDITIONS.contains(name) || rules.conditions().contains(name),
+                    "`" + name + "` does not apply to " + subject + ".");
+            require(
+                    value.toString().length() <= MAX_NAME,
+                    "`" + name + "` is longer than " + MAX_NAME + " characters.");
+        });
+        query.measure()
+                .ifPresent(measure -> require(
+                        rules.measures().contains(measure),
+                        "The measures of " + subject + " are: "
+                                + rules.measures().stream()
+                                        .map(RecordJson::toCode)
+                                        .collect(Collectors.joining(", ")) + "."));
+        query.by()
+                .ifPresent(by -> require(
+                        query.subject() == Subject.COUNTRIES
+                                ? by == Grouping.COUNTRY
+                                : by.isInterval()
+                                        || by.isLocation()
+                                        || by == Grouping.WEEKDAY
+                                        || rules.groupings().contains(by),
+                        "You cannot group " + subject + " by " + RecordJson.toCode(by) + "."));
+        conditions
+                .direction()
+                .ifPresent(direction -> require(
+                        (direction == Direction.TO || direction == Direction.FROM)
+                                == (query.subject() == Subject.MOVES),
+                        "The direction of moves is `to` or `from`, and that of contact is `sent` or `received`."));
+        require(
+                query.subject() != Subject.CONTACT
+                        || !query.measure().equals(Optional.of(Measure.DURATION))
+                        || conditions.channel().equals(Optional.of(Channel.CALL)),
+                "Only calls have a duration. Set `channel` to `call`.");
+    }
+
+    private static void checkOperation(HistoryQuery query) {
+        Optional<Grouping> by = query.by();
+        Measure measure = query.measure().orElse(Measure.COUNT);
+        boolean hasSize = switch (measure) {
+            case COUNT -> hasOneRecordPerDay(query);
+            case DAYS, NIGHTS -> query.subject() == Subject.TRIPS || query.subject() == Subject.VISITS;
+            case DISTANCE, DURATION -> true;
+        };
+        switch (query.operation()) {
+            case AT ->
+                require(
+                        query.subject() == Subject.VISITS
+                                && by.isEmpty()
+                                && query.measure().isEmpty(),
+                        "`at` applies to visits, without `by` and `measure`.");
+            case FIRST, LAST ->
+                require(
+                        by.isEmpty() && (hasSize || query.measure().isEmpty()),
+                        "`first` and `last` take no `by`, and only a measure of a single record.");
+            case TOTAL -> require(by.isEmpty(), "For a total of each group, use the operation `rank`.");
+            case COUNT ->
+                require(
+                        by.isPresent() || (measure != Measure.DISTANCE && measure != Measure.DURATION),
+                        "For a distance or duration, use the operation `total`.");
+            case AVERAGE ->
+                require(
+                        by.map(Grouping::isInterval).orElse(hasSize),
+                        "This average needs `by`: day, week, month or year.");
+            case LARGEST ->
+                require(
+                        by.map(Grouping.DAY::equals).orElse(hasSize),
+                        "Set `by` to `day` for the largest day, or use the operation `rank`.");
+            case RANK -> require(by.isPresent(), "`rank` needs `by`.");
+            case LIST ->
+                require(
+                        by.isEmpty() && WITH_TIMES.contains(query.subject()),
+                        "`list` takes no `by`, and applies to visits, moves, contact, workouts, plays and photos.");
+        }
+    }
+
+    /** Refuses a single place where only towns and countries are known, since the answer would be a false zero. */
+    static void checkPlace(HistoryQuery query, PlaceCondition place) {
+        boolean isSingle =
+                (query.conditions().hasPlace() && !place.isArea()) || query.by().equals(Optional.of(Grouping.PLACE));
+        require(
+                !isSingle || (query.subject() != Subject.STEPS && query.subject() != Subject.TRIPS),
+                "Steps and trips are known only by town and country.");
+        require(
+                !isSingle
+                        || query.subject() != Subject.MOVES
+                        || query.conditions().direction().isPresent(),
+                "For the moves of a single place, set `direction` to `to` or `from`.");
+    }
+
+    private static boolean hasOneRecordPerDay(HistoryQuery query) {
+        return query.subject() == Subject.STEPS || query.subject() == Subject.SLEEP;
+    }
+
+    static void require(boolean isValid, String problem) {
+        if (!isValid) {
+            throw Fault.user("question-invalid", problem).exception();
+        }
+    }
+}

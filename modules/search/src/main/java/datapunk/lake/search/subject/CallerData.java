@@ -1,0 +1,95 @@
+package datapunk.lake.search.subject;
+
+import datapunk.lake.bus.cache.CachedJsonReader;
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.AccountIndex;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.people.ExchangeReader;
+import datapunk.lake.search.people.RosterCache;
+import datapunk.lake.search.query.CallerRecords;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.lucene.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+
+/** The sources of one request. The index and the people are read when they are first needed. Calls block. */
+public final class CallerData implements Closeable {
+    private final Asker asker;
+    private final CachedJsonReader reader;
+    private final AccountIndex index;
+    private final RosterCache rosters;
+    private @Nullable IndexSnapshot snapshot;
+    private @Nullable CallerRecords records;
+    private @Nullable ExchangeReader exchanges;
+
+    /** The data of the asker's account. */
+    public CallerData(Asker asker, CachedJsonReader reader, AccountIndex index, RosterCache rosters) {
+        this.asker = asker;
+        this.reader = reader;
+        this.index = index;
+        this.rosters = rosters;
+    }
+
+    /** Who asks. */
+    public Asker asker() {
+        return asker;
+    }
+
+    /** Whether the asker may read a kind of data. */
+    public boolean allows(KindGroup group) {
+        return asker.allowed().contains(group);
+    }
+
+    /** Returns the result of a query. The rights to it must have been checked. */
+    public JsonObject read(Question question) {
+        return reader.read(question);
+    }
+
+    /** Returns the homes, trips and towns; an empty object without a timeline. */
+    public JsonObject readOverview() {
+        return Objects.requireNonNullElse(
+                read(new Question.Overview(asker.owner(), Optional.empty())).getJsonObject("life"), JsonObject.of());
+    }
+
+    /** Returns the indexed records that the asker may read. */
+    public CallerRecords openIndex() throws IOException {
+        if (records == null) {
+            snapshot = index.forSearch();
+            records = new CallerRecords(snapshot, asker.allowed(), asker.zone());
+        }
+        return records;
+    }
+
+    /** Returns the people in these records. */
+    public ExchangeReader openExchanges() throws IOException {
+        if (exchanges == null) {
+            exchanges = new ExchangeReader(openIndex(), rosters.read(openIndex()));
+        }
+        return exchanges;
+    }
+
+    /** Lists the objects in a field, which may be missing. */
+    public static List<JsonObject> listObjects(JsonObject json, String field) {
+        return json.getJsonArray(field, JsonArray.of()).stream()
+                .map(JsonObject.class::cast)
+                .toList();
+    }
+
+    static List<JsonArray> listArrays(JsonObject json, String field) {
+        return json.getJsonArray(field, JsonArray.of()).stream()
+                .map(JsonArray.class::cast)
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        IOUtils.close(snapshot);
+    }
+}

@@ -1,0 +1,148 @@
+package datapunk.lake.search.subject;
+
+import datapunk.lake.bus.search.HistoryAnswer.Gaps;
+import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.HistoryQuery.Grouping;
+import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.kind.KindGroup;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One pass over a subject. It applies the conditions that all subjects share, and notes the days with data. */
+public final class FactScan {
+    final CallerData data;
+    final HistoryQuery query;
+    final PlaceCondition place;
+
+    /** Covers the days of the question in every time zone. */
+    final Period around;
+
+    final TimelineOutline timeline;
+    final RecordedDays recorded;
+
+    private final SubjectRules rules;
+    private final Consumer<Fact> matches;
+    private boolean hasMatch;
+    private boolean hasLocation;
+
+    /** Reads the timeline for a valid question that the caller may ask. The facts come in any order. */
+    public FactScan(CallerData data, HistoryQuery query, PlaceCondition place, Consumer<Fact> matches) {
+        this.data = data;
+        this.query = query;
+        this.place = place;
+        this.matches = matches;
+        rules = SubjectRules.of(query.subject());
+        around = new Period(
+                query.from().map(day -> (day.toEpochDay() - 1) * Fix.DAY).orElse(Long.MIN_VALUE),
+                query.to().map(day -> (day.toEpochDay() + 2) * Fix.DAY).orElse(Long.MAX_VALUE));
+        timeline = new TimelineOutline(
+                data.allows(KindGroup.PLACES)
+                        ? data.read(new Question.Outline(data.asker().owner(), around))
+                        : JsonObject.of(),
+                data.asker().zone());
+        recorded = rules.group() == KindGroup.PLACES ? timeline.recorded : new RecordedDays();
+    }
+
+    /** The timeline of the period; empty if the caller may not read places. */
+    public TimelineOutline timeline() {
+        return timeline;
+    }
+
+    /** Passes on the matching facts, and returns whether the period has the data that the question needs. */
+    public boolean run() throws IOException {
+        rules.reader().read(this);
+        hasLocation |= !timeline.recorded.select(query).isEmpty();
+        return !recorded.select(query).isEmpty() && (hasLocation || !SubjectRules.needsLocation(query));
+    }
+
+    /** Describes the gaps. A day without a call or a workout is none. */
+    public Gaps describeGaps(int recordsWithoutValue) {
+        RecordedDays needed = rules.isDaily() ? recorded : timeline.recorded;
+        return (rules.isDaily() || SubjectRules.needsLocation(query))
+                        && !needed.select(query).isEmpty()
+                ? needed.describeGaps(query, LocalDate.now(data.asker().zone()), recordsWithoutValue)
+                : new Gaps(0, recordsWithoutValue, Optional.empty(), Optional.empty());
+    }
+
+    /** Counts the days, weeks, months or years that an average is divided by. Gaps and the future are left out. */
+    public double countIntervals(Grouping unit) {
+        NavigableSet<LocalDate> known = recorded.select(query);
+        LocalDate today = LocalDate.now(data.asker().zone());
+        Stream<LocalDate> days = rules.isDaily()
+                ? known.stream()
+                : query.from()
+                        .orElse(known.first())
+                        .datesUntil(query.to().orElse(known.last()).plusDays(1))
+                        .takeWhile(day -> !day.isAfter(today));
+        return days.mapToDouble(day -> switch (unit) {
+                    case WEEK -> 1.0 / 7;
+                    case MONTH -> 1.0 / day.lengthOfMonth();
+                    case YEAR -> 1.0 / day.lengthOfYear();
+                    default -> isWanted(day) && (!query.conditions().hasPlace() || isAtPlace(day)) ? 1 : 0;
+                })
+                .sum();
+    }
+
+    private boolean isAtPlace(LocalDate day) {
+        long start = timeline.findStart(day);
+        return place.sites().test(timeline.locate(start), day)
+                || timeline.stays.subMap(start, Math.max(start, timeline.findStart(day.plusDays(1)))).values().stream()
+                        .anyMatch(stay -> place.sites().test(stay.site(), day));
+    }
+
+    boolean hasMatch() {
+        return hasMatch;
+    }
+
+    boolean hasMeasure(Measure measure) {
+        return query.measure().equals(Optional.of(measure));
+    }
+
+    /** Passes on a fact that meets the conditions of its own subject, if it also meets the shared ones. */
+    void offer(Fact fact) {
+        if (isWanted(fact.day())) {
+            hasLocation |= !fact.site().locality().country().isEmpty();
+            if (place.sites().test(fact.site(), fact.day())) {
+                hasMatch = true;
+                matches.accept(fact);
+            }
+        }
+    }
+
+    private boolean isWanted(LocalDate day) {
+        Set<DayOfWeek> weekdays = query.conditions().weekdays();
+        if (day.equals(Fact.UNDATED)) {
+            return around.always() && weekdays.isEmpty();
+        }
+        return !day.isBefore(query.from().orElse(day))
+                && !day.isAfter(query.to().orElse(day))
+                && (weekdays.isEmpty() || weekdays.contains(day.getDayOfWeek()));
+    }
+
+    /** Returns the exact time of the question's days. */
+    Period findBounds() {
+        return new Period(
+                query.from().map(timeline::findStart).orElse(Long.MIN_VALUE),
+                query.to().map(day -> timeline.findStart(day.plusDays(1))).orElse(Long.MAX_VALUE));
+    }
+
+    /** Passes on each local day of a time, with the part of the time that falls on it. */
+    void splitByDay(long start, long end, BiConsumer<LocalDate, Period> parts) {
+        LocalDate last = timeline.findLastDay(start, end);
+        for (LocalDate day = timeline.findDay(start, Site.UNKNOWN); !day.isAfter(last); day = day.plusDays(1)) {
+            long from = Math.max(start, timeline.findStart(day));
+            parts.accept(day, new Period(from, Math.max(from, Math.min(end, timeline.findStart(day.plusDays(1))))));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package datapunk.lake.search.subject;
+
+import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.HistoryConditions;
+import datapunk.lake.bus.search.HistoryConditions.Direction;
+import datapunk.lake.bus.search.HistoryQuery.Grouping;
+import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.search.subject.Fact.Label;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the moves of the timeline. */
+final class MoveFacts {
+    /** A move leads to the next stay, and from the previous one, if the other parts of the way take no longer. */
+    private static final long MAX_TRANSFER = Duration.ofHours(1).toMillis();
+
+    private MoveFacts() {}
+
+    static void read(FactScan scan) {
+        HistoryConditions conditions = scan.query.conditions();
+        Optional<String> mode = conditions.mode().map(RecordJson::toCode);
+        for (TimelineOutline.Move move : scan.timeline.moves) {
+            if (!mode.orElse(move.mode()).equals(move.mode())) {
+                continue;
+            }
+            Site site = move.from().widenTo(move.to());
+            if (conditions.direction().isPresent()) {
+                boolean isArrival = conditions.direction().get() == Direction.TO;
+                site = isArrival ? findDestination(scan, move) : findOrigin(scan, move);
+                Site other = isArrival ? findOrigin(scan, move) : findDestination(scan, move);
+                if (conditions.hasPlace()
+                        && scan.place.sites().test(other, scan.timeline.findDay(move.start(), other))) {
+                    continue;
+                }
+            }
+            offer(scan, describe(scan, move, site));
+        }
+    }
+
+    static Fact describe(FactScan scan, TimelineOutline.Move move, Site site) {
+        String name = Stream.of(findOrigin(scan, move), findDestination(scan, move))
+                .map(Site::describe)
+                .filter(end -> !end.isEmpty())
+                .collect(Collectors.joining(" – "));
+        return new Fact(
+                scan.timeline.findDay(move.start(), move.from()),
+                move.start(),
+                move.end(),
+                site,
+                name,
+                Optional.empty(),
+                Map.of(Measure.DISTANCE, move.metres(), Measure.DURATION, (move.end() - move.start()) / 1000.0),
+                Map.of(Grouping.MODE, Label.of(move.mode())));
+    }
+
+    /** The distance of a move across midnight is divided by time, as in the diary. */
+    private static void offer(FactScan scan, Fact move) {
+        if (!SubjectRules.isSplitByDay(scan.query) || move.end() <= move.start()) {
+            scan.offer(move);
+            return;
+        }
+        scan.splitByDay(move.start(), move.end(), (day, part) -> {
+            double seconds = (part.to() - part.from()) / 1000.0;
+            double metres = move.measure(Measure.DISTANCE) * seconds / move.measure(Measure.DURATION);
+            scan.offer(new Fact(
+                    day,
+                    part.from(),
+                    part.to(),
+                    move.site(),
+                    move.name(),
+                    move.id(),
+                    Map.of(Measure.DISTANCE, metres, Measure.DURATION, seconds),
+                    move.labels()));
+        });
+    }
+
+    private static Site findOrigin(FactScan scan, TimelineOutline.Move move) {
+        var before = scan.timeline.stays.floorEntry(move.start());
+        return before != null && move.start() - before.getValue().end() <= MAX_TRANSFER
+                ? before.getValue().site()
+                : move.from();
+    }
+
+    private static Site findDestination(FactScan scan, TimelineOutline.Move move) {
+        var after = scan.timeline.stays.ceilingEntry(move.end());
+        return after != null && after.getKey() - move.end() <= MAX_TRANSFER
+                ? after.getValue().site()
+                : move.to();
+    }
+}

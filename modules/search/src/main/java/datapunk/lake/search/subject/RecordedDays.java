@@ -1,0 +1,50 @@
+package datapunk.lake.search.subject;
+
+import datapunk.lake.bus.search.HistoryAnswer.Gaps;
+import datapunk.lake.bus.search.HistoryQuery;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/** The days on which there is data for a subject, whether or not it meets the conditions. */
+final class RecordedDays {
+    private final NavigableSet<LocalDate> days = new TreeSet<>();
+
+    void add(LocalDate day) {
+        days.add(day);
+    }
+
+    /** Notes that there is data before or after the period that was read. */
+    void extend(boolean hasEarlier, boolean hasLater) {
+        if (hasEarlier) {
+            days.add(LocalDate.MIN);
+        }
+        if (hasLater) {
+            days.add(LocalDate.MAX);
+        }
+    }
+
+    NavigableSet<LocalDate> select(HistoryQuery query) {
+        return days.subSet(
+                query.from().orElse(LocalDate.MIN),
+                query.from().isPresent(),
+                query.to().orElse(LocalDate.MAX),
+                query.to().isPresent());
+    }
+
+    /** Describes the missing days of a period that has data. */
+    Gaps describeGaps(HistoryQuery query, LocalDate today, int recordsWithoutValue) {
+        NavigableSet<LocalDate> within = select(query);
+        LocalDate first = query.from().filter(days.first()::isBefore).orElse(within.first());
+        LocalDate last = query.to().filter(days.last()::isAfter).orElse(within.last());
+        return new Gaps(
+                (int) ChronoUnit.DAYS.between(first, last) + 1 - within.size(),
+                recordsWithoutValue,
+                query.from().filter(first::isAfter).map(_ -> first),
+                query.to()
+                        .or(() -> query.from().map(_ -> today))
+                        .filter(to -> last.isBefore(to) && last.isBefore(today))
+                        .map(_ -> last));
+    }
+}

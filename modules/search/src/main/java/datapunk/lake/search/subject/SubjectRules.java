@@ -1,0 +1,71 @@
+package datapunk.lake.search.subject;
+
+import static datapunk.lake.bus.search.HistoryQuery.Measure.COUNT;
+import static datapunk.lake.bus.search.HistoryQuery.Measure.DAYS;
+import static datapunk.lake.bus.search.HistoryQuery.Measure.DISTANCE;
+import static datapunk.lake.bus.search.HistoryQuery.Measure.DURATION;
+import static datapunk.lake.bus.search.HistoryQuery.Measure.NIGHTS;
+import static datapunk.lake.model.kind.KindGroup.HEALTH;
+import static datapunk.lake.model.kind.KindGroup.PLACES;
+
+import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.HistoryQuery.Grouping;
+import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.model.kind.KindGroup;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What can be asked about a subject.
+ *
+ * @param group the data that the caller must be allowed to read
+ * @param isDaily whether a day without a record is a gap
+ * @param measures the first is the default of totals, averages and the largest
+ * @param groupings other than those of time and location
+ * @param conditions other than the place and the weekdays
+ */
+public record SubjectRules(
+        KindGroup group,
+        boolean isDaily,
+        List<Measure> measures,
+        Set<Grouping> groupings,
+        Set<String> conditions,
+        FactReader reader) {
+
+    /** Offers the facts of a subject to a scan. */
+    public interface FactReader {
+        /** Offers them. */
+        void read(FactScan scan) throws IOException;
+    }
+
+    /** Returns the rules of a subject. */
+    public static SubjectRules of(Subject subject) {
+        List<Measure> ofMotion = List.of(DISTANCE, COUNT, DURATION, DAYS);
+        return switch (subject) {
+            case MOVES ->
+                new SubjectRules(
+                        PLACES, true, ofMotion, Set.of(Grouping.MODE), Set.of("mode", "direction"), MoveFacts::read);
+            default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
+        };
+    }
+
+    private static SubjectRules createDaily(KindGroup group, FactReader reader, Measure... measures) {
+        return new SubjectRules(group, true, List.of(measures), Set.of(), Set.of(), reader);
+    }
+
+    /** Whether a question filters or groups by where the user was. */
+    public static boolean needsLocation(HistoryQuery query) {
+        return query.conditions().hasPlace()
+                || query.by().filter(Grouping::isLocation).isPresent();
+    }
+
+    /** Whether amounts are added up by day, so that a record of several days counts on each with a part. */
+    public static boolean isSplitByDay(HistoryQuery query) {
+        boolean isSum =
+                query.by().isPresent() || query.operation() == Operation.COUNT || query.operation() == Operation.TOTAL;
+        return isSum && query.measure().orElse(COUNT) != COUNT;
+    }
+}
