@@ -45,6 +45,9 @@ public record SubjectRules(
     public static SubjectRules of(Subject subject) {
         List<Measure> ofMotion = List.of(DISTANCE, COUNT, DURATION, DAYS);
         return switch (subject) {
+            case VISITS -> createDaily(PLACES, VisitFacts::read, DURATION, COUNT, DAYS);
+            case DAYS -> createDaily(PLACES, VisitFacts::read, DAYS, NIGHTS);
+            case COUNTRIES -> createDaily(PLACES, VisitFacts::read, DAYS, COUNT);
             case MOVES ->
                 new SubjectRules(
                         PLACES, true, ofMotion, Set.of(Grouping.MODE), Set.of("mode", "direction"), MoveFacts::read);
