@@ -48,6 +48,7 @@ public record SubjectRules(
             case VISITS -> createDaily(PLACES, VisitFacts::read, DURATION, COUNT, DAYS);
             case DAYS -> createDaily(PLACES, VisitFacts::read, DAYS, NIGHTS);
             case COUNTRIES -> createDaily(PLACES, VisitFacts::read, DAYS, COUNT);
+            case TRIPS -> createDaily(PLACES, TripFacts::read, NIGHTS, COUNT, DAYS);
             case MOVES ->
                 new SubjectRules(
                         PLACES, true, ofMotion, Set.of(Grouping.MODE), Set.of("mode", "direction"), MoveFacts::read);
