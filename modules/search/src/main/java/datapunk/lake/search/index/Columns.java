@@ -2,10 +2,13 @@ package datapunk.lake.search.index;
 
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.search.text.Language;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.NumericDocValuesField;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The doc values of one segment: what filters, counts and sorting need. Documents are visited in ascending order. */
 public final class Columns {
+    /** The length of a call that the user did not answer. */
+    public static final long UNANSWERED = -1;
+
     static final String VERSION = "version";
     static final String PARTICIPANTS = "participants";
 
@@ -28,6 +34,8 @@ public final class Columns {
     private static final String CELL = "cell";
     private static final String TEXT = "text";
     private static final String KEY = "key";
+    private static final String SECONDS = "seconds";
+    private static final Set<String> UNANSWERED_TYPES = Set.of("missed", "rejected", "blocked", "voicemail");
     private static final List<Language> LANGUAGES = List.of(Language.values());
     private static final int KIND_MASK = 63;
     private static final int WALL_CLOCK = 64;
@@ -38,6 +46,7 @@ public final class Columns {
     private final NumericDocValues cells;
     private final NumericDocValues versions;
     private final NumericDocValues texts;
+    private final NumericDocValues seconds;
     private final BinaryDocValues keys;
     private final LeafReader segment;
     private @Nullable SortedSetDocValues participants;
@@ -52,6 +61,7 @@ public final class Columns {
         cells = DocValues.getNumeric(segment, CELL);
         versions = DocValues.getNumeric(segment, VERSION);
         texts = DocValues.getNumeric(segment, TEXT);
+        seconds = DocValues.getNumeric(segment, SECONDS);
         keys = DocValues.getBinary(segment, KEY);
     }
 
@@ -64,6 +74,12 @@ public final class Columns {
         fields.add(new NumericDocValuesField(CELL, item.cell()));
         fields.add(new NumericDocValuesField(VERSION, item.version()));
         fields.add(new NumericDocValuesField(TEXT, textHash));
+        if (item.kind() == ObservationKind.CALL) {
+            Map<String, String> call = item.tags().envelope();
+            boolean isUnanswered = UNANSWERED_TYPES.contains(call.getOrDefault("call", ""));
+            fields.add(new NumericDocValuesField(
+                    SECONDS, isUnanswered ? UNANSWERED : Long.parseLong(call.getOrDefault("seconds", "0"))));
+        }
         ByteBuffer bytes = ByteBuffer.allocate(24)
                 .putInt(key.stream())
                 .putInt(key.day())
@@ -113,6 +129,11 @@ public final class Columns {
     /** The hash of the text that is embedded. */
     public long textHash() throws IOException {
         return value(texts);
+    }
+
+    /** The length of a call: {@link #UNANSWERED}, or 0 if it is unknown or the record is no call. */
+    public long seconds() throws IOException {
+        return seconds.advanceExact(doc) ? seconds.longValue() : 0;
     }
 
     /** The key of its record. */

@@ -52,6 +52,14 @@ public record SubjectRules(
             case MOVES ->
                 new SubjectRules(
                         PLACES, true, ofMotion, Set.of(Grouping.MODE), Set.of("mode", "direction"), MoveFacts::read);
+            case CONTACT ->
+                new SubjectRules(
+                        KindGroup.CHATS,
+                        false,
+                        List.of(COUNT, DURATION, DAYS),
+                        Set.of(Grouping.PERSON),
+                        Set.of("person", "person_id", "channel", "service", "direction"),
+                        ContactFacts::read);
             default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
         };
     }
