@@ -60,6 +60,8 @@ public record SubjectRules(
                         Set.of(Grouping.PERSON),
                         Set.of("person", "person_id", "channel", "service", "direction"),
                         ContactFacts::read);
+            case WORKOUTS ->
+                new SubjectRules(HEALTH, false, ofMotion, Set.of(Grouping.SPORT), Set.of("sport"), WorkoutFacts::read);
             default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
         };
     }
