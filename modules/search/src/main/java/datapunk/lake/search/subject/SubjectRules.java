@@ -62,6 +62,8 @@ public record SubjectRules(
                         ContactFacts::read);
             case WORKOUTS ->
                 new SubjectRules(HEALTH, false, ofMotion, Set.of(Grouping.SPORT), Set.of("sport"), WorkoutFacts::read);
+            case STEPS -> createDaily(HEALTH, DailyFacts::read, COUNT);
+            case SLEEP -> createDaily(HEALTH, DailyFacts::read, DURATION);
             default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
         };
     }
