@@ -64,6 +64,14 @@ public record SubjectRules(
                 new SubjectRules(HEALTH, false, ofMotion, Set.of(Grouping.SPORT), Set.of("sport"), WorkoutFacts::read);
             case STEPS -> createDaily(HEALTH, DailyFacts::read, COUNT);
             case SLEEP -> createDaily(HEALTH, DailyFacts::read, DURATION);
+            case PLAYS ->
+                new SubjectRules(
+                        KindGroup.WEB,
+                        false,
+                        List.of(COUNT, DURATION, DAYS),
+                        Set.of(Grouping.ARTIST, Grouping.TRACK),
+                        Set.of("artist", "track"),
+                        PlayFacts::read);
             default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
         };
     }
