@@ -72,7 +72,8 @@ public record SubjectRules(
                         Set.of(Grouping.ARTIST, Grouping.TRACK),
                         Set.of("artist", "track"),
                         PlayFacts::read);
-            default -> throw new IllegalArgumentException("Unsupported subject: " + subject);
+            case PHOTOS ->
+                new SubjectRules(KindGroup.PHOTOS, false, List.of(COUNT, DAYS), Set.of(), Set.of(), PhotoFacts::read);
         };
     }
 
