@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognises dates in English and German. Forms that differ between countries, such as 3/4/2019, are left as text. */
-final class Dates {
-    private static final int MAX_WORDS = 3;
+public final class Dates {
+    private static final int MAX_WORDS = 5;
     private static final int FIRST_BARE_YEAR = 1970;
     static final String YEAR = "((?:18|19|20)\\d\\d)";
     private static final String DAY = "(\\d\\d?)(?:st|nd|rd|th)?";
@@ -43,7 +43,7 @@ final class Dates {
     private final Seasons seasons;
 
     /** Days from {@code first} to {@code last}, both included. */
-    record Days(LocalDate first, LocalDate last) {}
+    public record Days(LocalDate first, LocalDate last) {}
 
     /** Days, and the number of words that name them. */
     record Found(Days days, int words) {}
@@ -54,7 +54,8 @@ final class Dates {
         }
     }
 
-    Dates(LocalDate today, ZoneId zone) {
+    /** Relative dates count from this day, and seasons are those of the zone. */
+    public Dates(LocalDate today, ZoneId zone) {
         this.today = today;
         this.seasons = new Seasons(today, zone);
     }
@@ -76,7 +77,7 @@ final class Dates {
     }
 
     /** The days that a whole folded text names. */
-    Optional<Days> parse(String text) {
+    public Optional<Days> parse(String text) {
         for (Form form : FORMS) {
             Matcher match = form.pattern().matcher(text);
             if (match.matches()) {
@@ -95,7 +96,8 @@ final class Dates {
                 Optional.of(RELATIVE.matcher(text))
                         .filter(Matcher::matches)
                         .map(this::relative)
-                        .or(() -> seasons.parse(text));
+                        .or(() -> seasons.parse(text))
+                        .or(() -> DaysAgo.parse(text, today));
         };
     }
 

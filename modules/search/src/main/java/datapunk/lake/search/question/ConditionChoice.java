@@ -1,0 +1,146 @@
+package datapunk.lake.search.question;
+
+import datapunk.lake.bus.search.HistoryConditions;
+import datapunk.lake.bus.search.HistoryConditions.Channel;
+import datapunk.lake.bus.search.HistoryConditions.Direction;
+import datapunk.lake.bus.search.HistoryConditions.Mode;
+import datapunk.lake.bus.search.HistoryConditions.Service;
+import datapunk.lake.bus.search.HistoryConditions.Sport;
+import datapunk.lake.bus.search.HistoryQuery.Grouping;
+import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.search.question.Sentence.Phrase;
+import java.time.DayOfWeek;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the conditions of a question from its names and the words before them. */
+record ConditionChoice(Sentence sentence, Subject subject) {
+
+    HistoryConditions choose() {
+        Phrase person = sentence.findName(Cue.PERSON_NAME);
+        sentence.require(sentence.select(Cue.POSSESSIVE).stream()
+                .allMatch(ending -> sentence.follows(ending, Cue.PERSON_NAME, Cue.ARTIST_NAME, Cue.PLACE_NAME)));
+        List<Phrase> places = sentence.select(Cue.PLACE_NAME, Cue.HOME, Cue.WORK, Cue.ABROAD).stream()
+                .filter(place -> !place.is(Cue.WORK)
+                        || place.equals(sentence.select(Cue.WORK).getLast()))
+                .toList();
+        Optional<Direction> direction = switch (subject) {
+            case CONTACT -> chooseSender(person);
+            case MOVES -> chooseEnd(places.isEmpty() ? Phrase.NONE : places.getFirst());
+            default -> Optional.empty();
+        };
+        return new HistoryConditions(
+                choosePlace(places),
+                "",
+                person.text(),
+                "",
+                subject == Subject.CONTACT ? chooseChannel() : Optional.empty(),
+                sentence.findOnly(Service.class),
+                direction,
+                sentence.findOnly(Mode.class),
+                sentence.findOnly(Sport.class),
+                sentence.findName(Cue.ARTIST_NAME).text(),
+                sentence.findName(Cue.TRACK_NAME).text(),
+                sentence.collect(DayOfWeek.class));
+    }
+
+    private String choosePlace(List<Phrase> places) {
+        if (places.isEmpty()) {
+            return "";
+        }
+        Phrase place = places.getFirst();
+        Phrase area = places.getLast();
+        sentence.require(isWhereUserWas(place));
+        sentence.require(places.size() == 1
+                || (places.size() == 2 && area.is(Cue.AREA) && sentence.follows(area, Cue.IN, Cue.PLACE_NAME)));
+        String name = place.is(Cue.HOME)
+                ? "home"
+                : place.is(Cue.WORK) ? "work" : place.is(Cue.ABROAD) ? "abroad" : place.text();
+        return places.size() == 1 ? name : name + ", " + area.text();
+    }
+
+    /** "Emails from work" and "artists from Japan" do not say where the user was. */
+    private boolean isWhereUserWas(Phrase place) {
+        boolean isBare =
+                !sentence.follows(place, Cue.IN, Cue.TO, Cue.FROM, Cue.WITH, Cue.BY, Cue.FOR, Cue.PAST, Cue.PRESENT);
+        boolean isBareArea = isBare && place.is(Cue.AREA, Cue.ABROAD);
+        boolean isIn = sentence.follows(place, Cue.IN) || (isBare && place.is(Cue.HOME));
+        return switch (subject) {
+            case VISITS ->
+                isIn
+                        || (sentence.follows(place, Cue.TO)
+                                && (sentence.has(Subject.VISITS) || !sentence.has(Cue.HOW_LONG, Measure.DURATION)))
+                        || (isBare
+                                && (place.is(Cue.WORK, Cue.ABROAD)
+                                        || sentence.has(Subject.VISITS)
+                                        || !sentence.has(Cue.I, Cue.MY, Cue.PAST, Cue.PRESENT)));
+            case TRIPS -> isIn || isBareArea || sentence.follows(place, Cue.TO);
+            case MOVES -> isIn || isBareArea || place.is(Cue.TO) || sentence.follows(place, Cue.TO, Cue.FROM);
+            case PHOTOS -> isIn || isBareArea || sentence.follows(place, Cue.FROM);
+            case CONTACT -> sentence.follows(place, Cue.IN) && place.is(Cue.AREA) && !sentence.follows(place, Cue.TO);
+            default -> isIn || isBareArea;
+        };
+    }
+
+    private Optional<Direction> chooseEnd(Phrase place) {
+        boolean isGrouped =
+                !sentence.hasPlace() && sentence.has(Cue.WHERE, Grouping.PLACE, Grouping.TOWN, Grouping.COUNTRY);
+        if (sentence.follows(place, Cue.FROM) || (isGrouped && sentence.has(Cue.FROM))) {
+            return Optional.of(Direction.FROM);
+        }
+        boolean isFlight = sentence.has(Mode.PLANE) && (isGrouped || sentence.hasPlace());
+        boolean isArrival = isFlight
+                || sentence.follows(place, Cue.TO)
+                || place.is(Cue.TO, Cue.HOME)
+                || (isGrouped && sentence.has(Cue.TO));
+        return Optional.of(Direction.TO).filter(_ -> isArrival);
+    }
+
+    private Optional<Channel> chooseChannel() {
+        Optional<Channel> channel = sentence.findOnly(Channel.class)
+                .or(() -> Optional.of(Channel.CHAT).filter(_ -> sentence.has(Service.values())));
+        sentence.require(channel.isPresent()
+                || sentence.has(Cue.PERSON_NAME, Cue.WHO)
+                || (sentence.has(Grouping.PERSON) && sentence.has(Cue.MOST, Cue.MUTUAL, Cue.SEND, Cue.WITH)));
+        return channel.or(() -> Optional.of(Channel.WRITTEN).filter(_ -> sentence.has(Cue.WRITE)))
+                .or(() -> Optional.of(Channel.CALL)
+                        .filter(_ -> sentence.has(Cue.HOW_LONG, Cue.LONGEST, Measure.DURATION)));
+    }
+
+    private Optional<Direction> chooseSender(Phrase person) {
+        boolean isFromUser = sentence.select(Cue.ME).stream().anyMatch(me -> sentence.follows(me, Cue.FROM, Cue.BY));
+        boolean isOtherAgent = !sentence.has(Cue.I, Cue.MY)
+                && (sentence.follows(person, Cue.PAST, Cue.PRESENT) || sentence.has(Cue.WHO));
+        // Only what the other person did with the user is known.
+        sentence.require(!isOtherAgent
+                || !sentence.has(Cue.GET, Cue.MUTUAL, Cue.MAKE)
+                || sentence.has(Cue.ME, Cue.FROM, Grouping.PERSON));
+        sentence.require(!sentence.has(Cue.HEAR) || sentence.has(Cue.FROM));
+        sentence.require(!sentence.has(Cue.PERSON_NAME) || !sentence.has(Cue.WHO, Grouping.PERSON));
+        sentence.require(!sentence.follows(person, Cue.FOR));
+        if (!sentence.has(Cue.FROM)
+                && (sentence.has(Cue.MUTUAL)
+                        || sentence.follows(person, Cue.WITH)
+                        || (sentence.has(Cue.WHO) && sentence.has(Cue.WITH)))) {
+            return Optional.empty();
+        }
+        if (isFromUser) {
+            return Optional.of(Direction.SENT);
+        }
+        boolean isVerb = sentence.select(Cue.SEND).stream()
+                .anyMatch(word -> !word.is(Cue.NOUN)
+                        || isOtherAgent
+                        || sentence.select(Cue.I).stream().anyMatch(user -> user.position() < word.position()));
+        boolean isNamedFirst = !sentence.has(Cue.I, Cue.MY)
+                && !sentence.follows(person, Cue.TO)
+                && sentence.select(Cue.SEND).stream().anyMatch(word -> sentence.follows(word, Cue.PERSON_NAME));
+        if (sentence.has(Cue.GET, Cue.ME, Cue.POSSESSIVE, Cue.FROM)
+                || sentence.follows(person, Cue.BY)
+                || (isVerb && (isOtherAgent || isNamedFirst))) {
+            return Optional.of(Direction.RECEIVED);
+        }
+        return Optional.of(Direction.SENT)
+                .filter(_ -> isVerb || sentence.has(Cue.MAKE) || sentence.follows(person, Cue.TO));
+    }
+}

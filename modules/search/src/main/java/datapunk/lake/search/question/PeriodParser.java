@@ -1,0 +1,187 @@
+package datapunk.lake.search.question;
+
+import datapunk.lake.search.syntax.Dates;
+import datapunk.lake.search.syntax.Dates.Days;
+import datapunk.lake.search.syntax.DaysAgo;
+import datapunk.lake.search.syntax.NumberWords;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognises the period of a question in folded words. It adds prepositions, ranges and more forms to {@link Dates}. */
+final class PeriodParser {
+    /** No limit. */
+    static final Days ALWAYS = new Days(LocalDate.MIN, LocalDate.MAX);
+
+    private static final List<String> WEEKDAYS = List.of(("monday tuesday wednesday thursday friday saturday sunday "
+                    + "montag dienstag mittwoch donnerstag freitag samstag sonntag")
+            .split(" ", -1));
+
+    private static final Pattern WEEKDAY = Pattern.compile("(last )?(" + String.join("|", WEEKDAYS) + ")(?: (.+))?");
+    private static final Pattern WITHIN =
+            Pattern.compile("(?:in|on|at|during|over|for|throughout|within|im|am|an|zu|fur|wahrend|innerhalb) (.+)");
+    private static final Pattern OF = Pattern.compile("(?:from|von|vom|aus) (.+)");
+    private static final Pattern RANGE = Pattern.compile(
+            "(?:between|zwischen) (.+) (?:and|und) (.+)|(?:(?:from|von|vom|in|im) )?(.+) (?:to|until|-) (.+)|(?:(?:in|im) )?(.+) (?:and|und) (.+)");
+    private static final Pattern OPEN = Pattern.compile("(since|after|before|until) (?:(start|end) )?(.+)");
+    private static final Pattern RECENT = Pattern.compile("(?:(?:last|past) (\\d{1,3})|past) (" + DaysAgo.UNIT + ")");
+    private static final Pattern PART_OF_YEAR = Pattern.compile("(q[1-4]|h[12]) (\\d{4})");
+    private static final Pattern WEEK_OF_MONTH = Pattern.compile("(first|last) (?:week|woche) (?:in |im )?(.+)");
+    private static final Pattern SLASHES = Pattern.compile("(\\d\\d?)/(\\d\\d?)/(\\d{4})");
+    private static final Pattern RELATIVE_YEAR = Pattern.compile("\\b(last|this) (?:year|jahr|jahres)\\b");
+
+    /** Rewrite other forms to those that are parsed, in this order. */
+    private static final List<Map.Entry<Pattern, String>> SPELLINGS = Vocabulary.readLines("dates").stream()
+            .map(line -> line.split(" ->", 2))
+            .map(rule -> Map.entry(Pattern.compile(rule[0]), rule[1].strip()))
+            .toList();
+
+    private static final Pattern ARTICLE_AT_END = Pattern.compile("(?:.* )?(?:the|of|de[mnrs]|das|die|in|im)");
+
+    private final LocalDate today;
+    private final Dates dates;
+    private final boolean prefersDay;
+
+    /** With {@code prefersDay}, "a year ago" is a day and not a year. */
+    PeriodParser(LocalDate today, ZoneId zone, boolean prefersDay) {
+        this.today = today;
+        this.dates = new Dates(today, zone);
+        this.prefersDay = prefersDay;
+    }
+
+    /** Returns the days that a whole text names. */
+    Optional<Days> parse(String words) {
+        String spelled = ARTICLE_AT_END.matcher(words).matches() ? "" : NumberWords.toDigits(words);
+        for (Map.Entry<Pattern, String> rule : SPELLINGS) {
+            spelled = rule.getKey().matcher(spelled).replaceAll(rule.getValue());
+        }
+        String text = RELATIVE_YEAR
+                .matcher(spelled)
+                .replaceAll(year ->
+                        Integer.toString(today.getYear() - (year.group(1).equals("last") ? 1 : 0)));
+        // Without a preposition or a number, "May" and "Jan" may be names.
+        return parseSingle(text, text.matches("\\d.*|.*\\d"))
+                .or(() -> match(WITHIN, text).flatMap(within -> parseSingle(within.group(1), true)))
+                .or(() -> match(OF, text).flatMap(of -> parseSingle(of.group(1), false)))
+                .or(() -> match(OPEN, text).flatMap(this::parseOpen))
+                .or(() -> match(RANGE, text).flatMap(this::parseRange));
+    }
+
+    private Optional<Days> parseOpen(Matcher open) {
+        return parseSingle(open.group(3), true)
+                .map(days -> open.group(2) == null
+                        ? days
+                        : toDays(open.group(2).equals("start") ? days.first() : days.last()))
+                .map(days -> switch (open.group(1)) {
+                    case "since" -> new Days(days.first(), LocalDate.MAX);
+                    case "after" -> new Days(days.last().plusDays(1), LocalDate.MAX);
+                    case "before" -> new Days(LocalDate.MIN, days.first().minusDays(1));
+                    default -> new Days(LocalDate.MIN, days.last());
+                });
+    }
+
+    /** The start may take its month and year from the end. Two periods that are only joined by "and" must touch. */
+    private Optional<Days> parseRange(Matcher range) {
+        int group = range.group(1) != null ? 1 : range.group(3) != null ? 3 : 5;
+        String start = range.group(group).replaceFirst("^start ", "");
+        return parseSingle(range.group(group + 1).replaceFirst("^end ", ""), true)
+                .flatMap(end -> parseSingle(start, false)
+                        .or(() -> findLatest(start, end.first()))
+                        .or(() -> dates.parse(YearMonth.from(end.first()) + "-" + start)
+                                .filter(_ -> end.first().equals(end.last())))
+                        .filter(first -> group == 5
+                                ? first.last().plusDays(1).equals(end.first())
+                                : !first.first().isAfter(end.first()))
+                        .map(first -> new Days(first.first(), end.last())));
+    }
+
+    private Optional<Days> parseSingle(String text, boolean mayLackYear) {
+        LocalDate sunday = today.with(TemporalAdjusters.previous(DayOfWeek.SUNDAY));
+        return dates.parse(prefersDay ? "exactly " + text : "")
+                .or(() -> parseDated(text))
+                .or(() -> match(WEEKDAY, text).flatMap(weekday -> parseWeekday(weekday, mayLackYear)))
+                .or(() -> match(RECENT, text)
+                        .map(recent -> new Days(
+                                today.minus(
+                                                recent.group(1) == null ? 1 : Integer.parseInt(recent.group(1)),
+                                                DaysAgo.parseUnit(recent.group(2)))
+                                        .plusDays(1),
+                                today)))
+                .or(() -> Optional.of(new Days(sunday.minusDays(1), sunday)).filter(_ -> text.equals("last weekend")))
+                .or(() -> text.startsWith("this ")
+                        ? parseDated(text.substring(5) + " " + today.getYear())
+                        : Optional.empty())
+                .or(() -> text.matches("last (\\p{L}+|\\d+ \\p{L}+)")
+                        ? findLatest(text.substring(5), today)
+                                .flatMap(days -> days.last().isBefore(today)
+                                        ? Optional.of(days)
+                                        : findLatest(
+                                                text.substring(5), days.first().minusDays(1)))
+                        : Optional.empty())
+                .or(() -> mayLackYear ? findLatest(text, today) : Optional.empty());
+    }
+
+    private Optional<Days> parseDated(String text) {
+        return dates.parse(text)
+                .or(() -> match(SLASHES, text).flatMap(this::parseSlashes))
+                .or(() -> match(PART_OF_YEAR, text).map(part -> {
+                    long months = text.charAt(0) == 'q' ? 3 : 6;
+                    LocalDate first = LocalDate.of(Integer.parseInt(part.group(2)), 1, 1)
+                            .plusMonths(months * (text.charAt(1) - '1'));
+                    return new Days(first, first.plusMonths(months).minusDays(1));
+                }))
+                .or(() -> match(WEEK_OF_MONTH, text)
+                        .flatMap(week -> dates.parse(week.group(2)))
+                        .map(all -> text.startsWith("first")
+                                ? new Days(all.first(), all.first().plusDays(6))
+                                : new Days(all.last().minusDays(6), all.last())));
+    }
+
+    /** Accepts 25/12/2022 and 12/25/2022, but not 3/4/2022. */
+    private Optional<Days> parseSlashes(Matcher date) {
+        List<Days> readings = Stream.of(date.group(1) + "-" + date.group(2), date.group(2) + "-" + date.group(1))
+                .flatMap(day -> dates.parse(date.group(3) + "-" + day).stream())
+                .distinct()
+                .toList();
+        return readings.stream().findFirst().filter(_ -> readings.size() == 1);
+    }
+
+    private Optional<Days> parseWeekday(Matcher match, boolean mayStandAlone) {
+        DayOfWeek weekday = DayOfWeek.of((WEEKDAYS.indexOf(match.group(2)) % 7) + 1);
+        if (match.group(3) == null) {
+            return Optional.of(toDays(today.with(TemporalAdjusters.previous(weekday))))
+                    .filter(_ -> mayStandAlone || prefersDay || match.group(1) != null);
+        }
+        return parseSingle(match.group(3), true)
+                .filter(days -> days.last().isBefore(days.first().plusDays(7)))
+                .flatMap(days -> days.first()
+                        .datesUntil(days.last().plusDays(1))
+                        .filter(day -> day.getDayOfWeek() == weekday)
+                        .findFirst())
+                .map(PeriodParser::toDays);
+    }
+
+    /** Finds the last year in which a date without one begins by some day. */
+    private Optional<Days> findLatest(String text, LocalDate limit) {
+        return Stream.of(limit.getYear(), limit.getYear() - 1)
+                .flatMap(year -> parseDated(text + (text.contains(".") ? "." : " ") + year).stream())
+                .filter(days -> !days.first().isAfter(limit))
+                .findFirst();
+    }
+
+    private static Days toDays(LocalDate day) {
+        return new Days(day, day);
+    }
+
+    private static Optional<Matcher> match(Pattern pattern, String text) {
+        return Optional.of(pattern.matcher(text)).filter(Matcher::matches);
+    }
+}
