@@ -37,6 +37,7 @@ public final class SearchModule implements LakeModule {
     private final IndexVerticle index;
     private final EmbeddingVerticle embeddings;
     private final SearchVerticle search;
+    private final AnswerVerticle answers;
     private final MaintenanceVerticle maintenance;
     private final Deque<String> deployments = new ArrayDeque<>();
 
@@ -58,6 +59,7 @@ public final class SearchModule implements LakeModule {
         embeddings = new EmbeddingVerticle(bus, accounts, new DiskReserve(config.data()));
         index = new IndexVerticle(bus, accounts, embeddings::request);
         search = new SearchVerticle(bus, accounts, index::request, embeddings::request);
+        answers = new AnswerVerticle(bus, accounts);
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }
 
@@ -70,7 +72,7 @@ public final class SearchModule implements LakeModule {
     public Future<?> start() {
         Future<?> started = Future.succeededFuture();
         // Stopped in reverse, so that the last update of the index runs alone.
-        for (Deployable verticle : List.of(index, embeddings, search, maintenance)) {
+        for (Deployable verticle : List.of(index, embeddings, search, answers, maintenance)) {
             started = started.compose(_ -> vertx.deployVerticle(verticle).onSuccess(deployments::push));
         }
         return started;

@@ -1,0 +1,135 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.cache.CachedJsonReader;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.search.AnswersApi.Outcome;
+import datapunk.lake.bus.search.AnswersApi.Reason;
+import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.search.answer.AnswerEngine;
+import datapunk.lake.search.answer.QuestionSuggester;
+import datapunk.lake.search.question.QuestionParser;
+import datapunk.lake.search.subject.CallerData;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Answers the calls of {@link AnswersApi} on threads of its own, so that a slow answer holds up no other search. */
+final class AnswerVerticle extends VerticleBase {
+    private static final Logger LOG = Logger.getLogger(AnswerVerticle.class.getName());
+    private static final int THREADS = 3;
+    private static final int WAITING = 64;
+
+    /** How long a search waits for its answer. This is longer than both wait for the index. */
+    private static final int WAIT_SECONDS = 4;
+
+    private final Bus bus;
+    private final Accounts accounts;
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING),
+            Thread.ofPlatform().name("answers-", 1).daemon().factory());
+
+    private interface Work<T> {
+        T run(CallerData data) throws IOException;
+    }
+
+    AnswerVerticle(Bus bus, Accounts accounts) {
+        this.bus = bus;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(
+                AnswersApi.COMPUTE,
+                request -> submit(
+                        request.asker(),
+                        data -> new AnswerEngine(data).answer(request.query(), request.offset(), request.limit())));
+        bus.answer(AnswersApi.INTERPRET, this::interpret);
+        bus.answer(
+                AnswersApi.SUGGEST,
+                request -> submit(
+                        request.asker(),
+                        data -> new AnswersApi.SuggestedQuestions(
+                                new QuestionSuggester(data, request.inGerman()).suggest())));
+        return Future.succeededFuture();
+    }
+
+    private Future<Outcome> interpret(AnswersApi.Interpret request) {
+        SearchRequest search = request.search();
+        if (!search.parse()
+                || search.like().isPresent()
+                || search.page().after().isPresent()
+                || !search.filters().isEmpty()
+                || !QuestionParser.mayBeQuestion(search.text())) {
+            return Future.succeededFuture(Outcome.NONE);
+        }
+        var understood = new CompletableFuture<Outcome>();
+        Future<Outcome> outcome =
+                submit(new Asker(search.owner(), search.allowed(), search.zone(), request.generation()), data -> {
+                    var engine = new AnswerEngine(data);
+                    Optional<HistoryQuery> query = engine.parse(search.text()).map(engine::admit);
+                    if (query.isEmpty()) {
+                        return Outcome.NONE;
+                    }
+                    understood.complete(AnswerEngine.decline(Reason.LATE, query.get()));
+                    return engine.answer(query.get(), 0, OptionalInt.empty());
+                });
+        return outcome.timeout(WAIT_SECONDS, TimeUnit.SECONDS).otherwise(failure -> {
+            if (failure instanceof TimeoutException) {
+                return understood.getNow(Outcome.NONE);
+            }
+            if (!(failure instanceof FaultException)) {
+                LOG.log(Level.SEVERE, "event=answer-failed", failure);
+            }
+            return Outcome.NONE;
+        });
+    }
+
+    private <T> Future<T> submit(Asker asker, Work<T> work) {
+        RequestScope request = RequestScope.current();
+        try {
+            return JobQueue.submit(executor, () -> {
+                request.requireOpen();
+                Accounts.Account account = accounts.of(asker.owner());
+                try (RequestScope scope = request.openChild();
+                        var data = new CallerData(
+                                asker,
+                                new CachedJsonReader(bus, scope, asker.generation()),
+                                account.index(),
+                                account.rosters())) {
+                    return work.run(data);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            return Future.failedFuture(
+                    new Fault(Fault.Category.CAPACITY, "search-busy", "Too many questions at once. Try again.")
+                            .exception());
+        }
+    }
+
+    @Override
+    public Future<?> stop() {
+        executor.shutdown();
+        return vertx.executeBlocking(() -> executor.awaitTermination(5, TimeUnit.SECONDS), false);
+    }
+}

@@ -1,0 +1,236 @@
+package datapunk.lake.search.answer;
+
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.Locality;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.search.index.AreaNames;
+import datapunk.lake.search.index.DerivedRecords;
+import datapunk.lake.search.index.DerivedRecords.Derived;
+import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.question.Vocabulary;
+import datapunk.lake.search.subject.CallerData;
+import datapunk.lake.search.subject.PlaceCondition;
+import datapunk.lake.search.subject.Site;
+import datapunk.lake.search.text.Tokens;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.TermQuery;
+
+/** Finds the countries, regions, towns and places that a name can mean. For one request that may read places. */
+final class PlaceNames {
+    private static final String ABROAD = "abroad";
+
+    /** The codes of all countries, by their normalised names. */
+    private static final Map<String, String> COUNTRIES = new HashMap<>();
+
+    private static final List<List<String>> SYNONYMS = Vocabulary.readLines("places").stream()
+            .map(line -> Vocabulary.expand(line).stream().map(Tokens::normalise).toList())
+            .toList();
+
+    static {
+        for (String code : Locale.getISOCountries()) {
+            AreaNames.of(new Locality(code, "", "", "", "", "")).forEach(name -> COUNTRIES.put(name, code));
+        }
+    }
+
+    private final CallerData data;
+    private final Map<Locality, Set<String>> areaNames = new HashMap<>();
+    private final Map<String, Set<Locality>> areas = new HashMap<>();
+    private final Map<String, List<Site>> places = new TreeMap<>();
+
+    /** One meaning of a name. It is exact if the whole name was given. */
+    record PlaceMatch(String name, String id, String detail, boolean isExact, PlaceCondition condition) {}
+
+    PlaceNames(CallerData data) throws IOException {
+        this.data = data;
+        IndexSnapshot snapshot = data.openIndex().snapshot();
+        for (Derived place : snapshot.derived()) {
+            if (place.item().kind() == ObservationKind.PLACE) {
+                String name = place.item().texts().title();
+                places.computeIfAbsent(Tokens.normalise(name), _ -> new ArrayList<>())
+                        .add(new Site(place.placeId(), name, Site.locate(place.lon(), place.lat())));
+            }
+        }
+        snapshot.track().stream()
+                .mapToLong(at -> DerivedRecords.cell(at.lon(), at.lat()))
+                .distinct()
+                .forEach(this::addArea);
+    }
+
+    private void addArea(long cell) {
+        Locality locality = Gazetteer.load().localityOfCell(cell);
+        listNames(locality)
+                .forEach(name ->
+                        areas.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(locality));
+    }
+
+    private Set<String> listNames(Locality locality) {
+        return areaNames.computeIfAbsent(locality, AreaNames::of);
+    }
+
+    List<PlaceMatch> findById(String id) {
+        if (id.equals(ABROAD)) {
+            return matchAbroad();
+        }
+        if (COUNTRIES.containsValue(id)) {
+            return List.of(matchCountry(id));
+        }
+        return places.values().stream()
+                .flatMap(List::stream)
+                .filter(site -> site.placeId().equals(id))
+                .limit(1)
+                .map(site -> matchPlaces(List.of(site), "", true))
+                .toList();
+    }
+
+    /** Finds a name, or a name within the area that follows it after a comma. */
+    List<PlaceMatch> find(String text) throws IOException {
+        List<PlaceMatch> whole = find(Tokens.normalise(text), _ -> true, "");
+        int comma = text.lastIndexOf(',');
+        if (!whole.isEmpty() || comma < 0) {
+            return whole.isEmpty() ? findById(text) : whole;
+        }
+        String area = Tokens.normalise(text.substring(comma + 1));
+        return find(
+                Tokens.normalise(text.substring(0, comma)),
+                locality -> listNames(locality).contains(area),
+                text.substring(comma));
+    }
+
+    /** The first rule that finds anything decides: an area, a whole name, part of a name, and then a synonym. */
+    private List<PlaceMatch> find(String name, Predicate<Locality> within, String suffix) throws IOException {
+        if (!areas.containsKey(name)) {
+            data.openIndex().forEach(new TermQuery(new Term(Documents.AREAS, name)), photo -> addArea(photo.cell()));
+        }
+        List<String> synonyms = SYNONYMS.stream()
+                .filter(words -> words.contains(name))
+                .flatMap(List::stream)
+                .toList();
+        // "Home" and "Work" are roles, which a place such as "Home Depot" does not have.
+        boolean isRole = synonyms.contains("home") || synonyms.contains("work");
+        return Stream.<Supplier<List<PlaceMatch>>>of(
+                        () -> matchAreas(name, within, true),
+                        () -> selectPlaces(name::equals, within, suffix, true),
+                        () -> COUNTRIES.containsKey(name) && suffix.isEmpty()
+                                ? List.of(matchCountry(COUNTRIES.get(name)))
+                                : List.of(),
+                        () -> selectPlaces(synonyms::contains, within, suffix, true),
+                        () -> areas.keySet().stream()
+                                .filter(area -> synonyms.isEmpty() && area.startsWith(name + " "))
+                                .sorted()
+                                .flatMap(area -> matchAreas(area, within, false).stream())
+                                .toList(),
+                        () -> selectPlaces(place -> !isRole && hasWords(place, name), within, suffix, false),
+                        () -> selectPlaces(
+                                place -> !isRole && synonyms.stream().anyMatch(word -> hasWords(place, word)),
+                                within,
+                                suffix,
+                                false))
+                .map(Supplier::get)
+                .filter(found -> !name.isEmpty() && !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** The label of an unnamed place is no name: one such place is not the whole district. */
+    private static boolean hasWords(String name, String words) {
+        return name.contains(words)
+                && !name.matches("place( \\d+)? (in|at) .*")
+                && (" " + name + " ").contains(" " + words + " ");
+    }
+
+    /** Places of the same name count together. */
+    private List<PlaceMatch> selectPlaces(
+            Predicate<String> names, Predicate<Locality> within, String suffix, boolean isExact) {
+        return places.entrySet().stream()
+                .filter(named -> names.test(named.getKey()))
+                .map(named -> named.getValue().stream()
+                        .filter(site -> within.test(site.locality()))
+                        .toList())
+                .filter(sites -> !sites.isEmpty())
+                .map(sites -> matchPlaces(sites, suffix, isExact))
+                .toList();
+    }
+
+    private static PlaceMatch matchPlaces(List<Site> sites, String suffix, boolean isExact) {
+        Set<String> ids = sites.stream().map(Site::placeId).collect(Collectors.toSet());
+        Site first = sites.getFirst();
+        return new PlaceMatch(
+                first.name() + (ids.size() == 1 ? "" : suffix),
+                ids.size() == 1 ? first.placeId() : "",
+                first.locality().town(),
+                isExact,
+                new PlaceCondition(false, (site, _) -> ids.contains(site.placeId())));
+    }
+
+    /** A town and a region of the same name in one country count together, as in a search. */
+    private List<PlaceMatch> matchAreas(String name, Predicate<Locality> within, boolean isExact) {
+        Map<String, Locality> byCountry = new TreeMap<>();
+        areas.getOrDefault(name, Set.of()).forEach(locality -> byCountry.putIfAbsent(locality.countryCode(), locality));
+        return byCountry.values().stream()
+                .filter(within)
+                .map(at -> {
+                    String code = at.countryCode();
+                    if (code.equals(COUNTRIES.get(name))
+                            || Tokens.normalise(at.country()).equals(name)) {
+                        return matchCountry(code);
+                    }
+                    String full = Tokens.normalise(at.region()).equals(name) ? at.region() : at.town();
+                    String key = Tokens.normalise(full);
+                    return new PlaceMatch(
+                            byCountry.size() == 1 ? full : full + ", " + at.country(),
+                            "",
+                            "",
+                            isExact,
+                            new PlaceCondition(
+                                    true,
+                                    (site, _) -> site.locality().countryCode().equals(code)
+                                            && listNames(site.locality()).contains(key)));
+                })
+                .toList();
+    }
+
+    private static PlaceMatch matchCountry(String code) {
+        return new PlaceMatch(
+                Locale.of("", code).getDisplayCountry(Locale.ENGLISH),
+                code,
+                "",
+                true,
+                new PlaceCondition(
+                        true, (site, _) -> site.locality().countryCode().equals(code)));
+    }
+
+    private List<PlaceMatch> matchAbroad() {
+        JsonObject life = data.readOverview();
+        List<JsonObject> towns = CallerData.listObjects(life, "towns");
+        NavigableMap<LocalDate, String> homes = new TreeMap<>();
+        for (JsonObject home : CallerData.listObjects(life, "homes")) {
+            if (home.getInteger("town") >= 0) {
+                homes.put(
+                        homes.isEmpty() ? LocalDate.MIN : LocalDate.parse(home.getString("from")),
+                        towns.get(home.getInteger("town")).getString("country"));
+            }
+        }
+        var outside = new PlaceCondition(
+                true,
+                (site, day) -> !List.of("", homes.floorEntry(day).getValue())
+                        .contains(site.locality().countryCode()));
+        return homes.isEmpty() ? List.of() : List.of(new PlaceMatch(ABROAD, ABROAD, "", true, outside));
+    }
+}
