@@ -37,11 +37,17 @@ public record Night(LocalDate date, Stay stay) {
                     longest = stays.get(i);
                 }
             }
-            if (longest != null) {
+            if (longest != null && !isMorningArrival(longest, day, localities)) {
                 nights.add(new Night(day.date(), longest));
             }
         }
         return nights;
+    }
+
+    /** After a flight to the east, the first six hours of a day can reach far into the morning. */
+    private static boolean isMorningArrival(Stay stay, LocalDay day, Localities localities) {
+        return stay.start()
+                >= day.date().atStartOfDay(localities.zone(stay)).toInstant().toEpochMilli() + SIX_HOURS;
     }
 
     private static boolean isBetter(
