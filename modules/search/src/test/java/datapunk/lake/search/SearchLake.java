@@ -7,12 +7,19 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.search.AnswersApi.Outcome;
+import datapunk.lake.bus.search.AnswersApi.Reason;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.cache.CacheConfig;
+import datapunk.lake.cache.CacheModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.mail.MailModule;
 import datapunk.lake.model.Owner;
@@ -28,6 +35,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -53,6 +63,7 @@ final class SearchLake implements AutoCloseable {
         modules = List.of(
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, new StoreConfig(database.url(), 2, true, StoreConfig.LocalFiles.NONE)),
+                new CacheModule(vertx, bus, CacheConfig.of(Map.of(), Optional.empty(), 256L << 20)),
                 new IngestModule(vertx, bus, data.resolve("tmp"), () -> Long.MAX_VALUE),
                 new MailModule(vertx, bus, database.url(), false));
         modules.forEach(module -> module.start().await());
@@ -119,6 +130,19 @@ final class SearchLake implements AutoCloseable {
                 return results;
             }
         }
+    }
+
+    /** Asks for the answer above a search, and for a late one again as the page does. */
+    Outcome answer(Request request) {
+        SearchRequest search = request.build();
+        Outcome outcome = ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(search, 0));
+        var asker = new Asker(search.owner(), search.allowed(), search.zone(), 0);
+        return outcome.unanswered()
+                .filter(late -> late.reason() == Reason.LATE)
+                .map(late -> ask(
+                        AnswersApi.COMPUTE,
+                        new AnswersApi.Compute(asker, late.interpretation(), 0, OptionalInt.empty())))
+                .orElse(outcome);
     }
 
     SearchResults searchOnce(Request request) {

@@ -66,7 +66,8 @@ final class Aggregation {
         order = switch (query.operation()) {
             case AT, FIRST -> OLDEST_FIRST;
             case LARGEST, LIST ->
-                Comparator.<Fact>comparingDouble(fact -> -fact.measure(measure)).thenComparing(OLDEST_FIRST.reversed());
+                Comparator.<Fact>comparingDouble(fact -> -fact.measure(measure))
+                        .thenComparing(query.measure().isPresent() ? OLDEST_FIRST : OLDEST_FIRST.reversed());
             default -> OLDEST_FIRST.reversed();
         };
         kept = new PriorityQueue<>(order.reversed());

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /** The names by which a search finds an area. */
 public final class AreaNames {
     private static final Map<String, List<String>> ALIASES = Map.of(
-            "US", List.of("USA", "US", "America"),
-            "GB", List.of("UK", "Britain", "Great Britain", "Großbritannien"),
+            "US", List.of("USA", "US", "America", "Amerika", "Vereinigten Staaten"),
+            "GB", List.of("UK", "Britain", "Great Britain", "Großbritannien", "Vereinigten Königreich"),
             "NL", List.of("Holland", "Niederlanden"),
-            "CZ", List.of("Czech Republic"),
+            "CZ", List.of("Czech Republic", "Tschechischen Republik"),
             "TR", List.of("Turkey"),
             "KR", List.of("Korea"));
 

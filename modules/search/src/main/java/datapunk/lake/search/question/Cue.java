@@ -6,7 +6,7 @@ public enum Cue {
     MY,
     ME,
     POSSESSIVE,
-    /** An auxiliary verb of the past. */
+    /** An auxiliary verb of the past, or a German verb that its agent follows. */
     PAST,
     PRESENT,
     /** The present tense of what somebody usually does. */

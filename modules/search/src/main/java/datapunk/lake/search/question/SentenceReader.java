@@ -147,7 +147,7 @@ final class SentenceReader {
                 // A title can be any words, and so can part of a name.
                 Fit fit = kind == Cue.TRACK_NAME && !hasUnknown ? Fit.NONE : names.test(kind, text);
                 boolean isPlausible = fit != Fit.NONE
-                        && (fit != Fit.PART || (shortest == 0 && hasUnknown && isNameEnd(start + length - 1)));
+                        && (fit != Fit.PART || (hasUnknown && canBoundName(start) && canBoundName(start + length - 1)));
                 boolean isBetter = kind == Cue.PLACE_NAME
                         ? best == Fit.NONE || (isAfterIn && fit.compareTo(best) >= 0)
                         : fit.compareTo(best) > 0;
@@ -164,12 +164,13 @@ final class SentenceReader {
         return 0;
     }
 
-    private boolean isNameEnd(int word) {
-        return words.get(word).matches("\\p{L}.*")
-                && vocabulary
-                        .find(words.get(word))
-                        .filter(meanings -> meanings.isEmpty() || meanings.contains(Cue.IN))
-                        .isEmpty();
+    /** Part of a name neither begins nor ends with a number or a word of grammar. */
+    private boolean canBoundName(int word) {
+        return Character.isLetter(typed.get(word).codePointAt(0))
+                && (!isKnown[word]
+                        || vocabulary.find(words.get(word)).stream()
+                                .flatMap(Set::stream)
+                                .anyMatch(meaning -> !(meaning instanceof Cue)));
     }
 
     /** Reads a German compound, such as "Radkilometer", or a place and a word, such as "Zahnarztbesuch". */

@@ -108,7 +108,8 @@ final class SubjectChoice {
                                     .anyMatch(mode -> sentence.follows(mode, Cue.BY, Cue.WITH)));
             if (trip.is(Cue.NOUN) && isMove) {
                 trip.meanings().remove(Subject.TRIPS);
-            } else if (trip.is(Cue.NOUN) && sentence.has(Cue.PLACE_NAME) && !sentence.has(Cue.AREA)) {
+            } else if (trip.is(Cue.NOUN)
+                    && sentence.select(Cue.PLACE_NAME).stream().anyMatch(place -> !place.is(Cue.AREA))) {
                 sentence.replace(Subject.TRIPS, Subject.VISITS);
             }
         }

@@ -1,0 +1,121 @@
+package datapunk.lake.search.answer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.search.question.Cue;
+import datapunk.lake.search.question.NameLookup;
+import datapunk.lake.search.question.QuestionParser;
+import datapunk.lake.search.question.Vocabulary;
+import datapunk.lake.search.text.Tokens;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/** How questions are understood on Wednesday, 14 June 2023. */
+class QuestionParserTest {
+    private static final Set<String> AREAS = Set.of("italy", "italien", "rome", "rom");
+    private static final Map<Cue, List<String>> NAMES = Map.of(
+            Cue.PLACE_NAME,
+                    List.of(
+                            "iron gym",
+                            "zahnarzt",
+                            "first floor bar",
+                            "yoga studio nord",
+                            "maja s flat",
+                            "coffee corner"),
+            Cue.PERSON_NAME, List.of("maja holm", "jan berg", "ole dam"),
+            Cue.ARTIST_NAME, List.of("take that", "nina simone"),
+            Cue.TRACK_NAME, List.of("sinnerman", "last year"));
+
+    private final QuestionParser parser =
+            new QuestionParser(QuestionParserTest::lookUp, LocalDate.of(2023, 6, 14), ZoneOffset.UTC);
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "questions.txt", delimiter = '|', quoteCharacter = '^')
+    void understands(String question, String expected) {
+        assertEquals(expected, describe(question));
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "periods.txt", delimiter = '|')
+    void readsPeriods(String period, String expected) {
+        assertEquals(
+                expected,
+                parser.parse("km " + period)
+                        .map(query -> query.from().map(Object::toString).orElse("") + ".."
+                                + query.to().map(Object::toString).orElse(""))
+                        .orElse("none"));
+    }
+
+    @Test
+    void neverFailsAndNeverIgnoresAnUnknownWord() {
+        var random = new Random(3);
+        for (String language : List.of("en", "de")) {
+            List<String> phrases = Vocabulary.readLines(language).stream()
+                    .map(line -> Vocabulary.expand(line.split(":", 2)[1]).getFirst())
+                    .toList();
+            List<String> others = List.of(
+                    "Rome",
+                    "Maja",
+                    "2022",
+                    "31.2.2022",
+                    "at 25:61",
+                    "-",
+                    "?",
+                    "😀",
+                    "\u0301",
+                    "999 years ago",
+                    "last 0 days",
+                    "May",
+                    "3",
+                    "$1");
+            for (int i = 0; i < 1_500; i++) {
+                List<String> words = new ArrayList<>();
+                for (int count = random.nextInt(6); count >= 0; count--) {
+                    List<String> source = random.nextInt(4) == 0 ? others : phrases;
+                    words.add(source.get(random.nextInt(source.size())));
+                }
+                assertFalse(describe(String.join(" ", words)).isEmpty());
+                words.add(random.nextInt(words.size() + 1), "without");
+                assertEquals("none", describe(String.join(" ", words)), words.toString());
+            }
+        }
+    }
+
+    private String describe(String question) {
+        try {
+            return parser.parse(question)
+                    .map(QueryValidator::complete)
+                    .map(query -> RecordJson.write(query).getMap().values().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(" ")))
+                    .orElse("none");
+        } catch (FaultException e) {
+            assertEquals("question-invalid", e.fault().code());
+            return "none";
+        }
+    }
+
+    private static NameLookup.Fit lookUp(Cue kind, String text) {
+        String name = Tokens.normalise(text);
+        if (kind == Cue.PLACE_NAME && AREAS.contains(name)) {
+            return NameLookup.Fit.AREA;
+        }
+        boolean isPart = kind != Cue.TRACK_NAME
+                && NAMES.get(kind).stream().anyMatch(one -> (" " + one + " ").contains(" " + name + " "));
+        return NAMES.get(kind).contains(name)
+                ? NameLookup.Fit.WHOLE
+                : isPart ? NameLookup.Fit.PART : NameLookup.Fit.NONE;
+    }
+}
