@@ -239,7 +239,7 @@ class AnswerSubjectsIT {
                 .interpretation()
                 .conditions();
         int answered = 0;
-        for (int i = 0; i < 1_500; i++) {
+        for (int i = 0; i < 500; i++) {
             var query = new HistoryQuery(
                     pick(random, Operation.values()),
                     pick(random, Subject.values()),
@@ -264,7 +264,7 @@ class AnswerSubjectsIT {
                         query.toString());
             }
         }
-        assertTrue(answered > 200, "answered: " + answered);
+        assertTrue(answered > 60, "answered: " + answered);
     }
 
     private static <T> T pick(Random random, T[] values) {

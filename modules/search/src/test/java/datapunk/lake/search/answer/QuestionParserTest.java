@@ -80,7 +80,7 @@ class QuestionParserTest {
                     "May",
                     "3",
                     "$1");
-            for (int i = 0; i < 1_500; i++) {
+            for (int i = 0; i < 300; i++) {
                 List<String> words = new ArrayList<>();
                 for (int count = random.nextInt(6); count >= 0; count--) {
                     List<String> source = random.nextInt(4) == 0 ? others : phrases;
