@@ -42,7 +42,7 @@ final class ReadCases {
             GET /api/search?q=which+countries+have+I+visited | {awayCountry}
             GET /api/answers?operation=rank&subject=visits&by=place | {word}
             GET /api/answers?operation=rank&subject=plays&by=track&format=csv | {word}
-            GET /api/answers/suggestions | {awayTown}
+            GET /api/answers/suggestions | on average in {year}
             GET /api/mail/threads | {word}
             GET /api/mail/threads?label=Inbox | {word}
             GET /api/mail/threads?person={person} | {word}
