@@ -30,6 +30,7 @@
     map: () => import('./pages/MapPage.svelte'),
     places: () => import('./pages/PlacesPage.svelte'),
     place: () => import('./pages/PlacePage.svelte'),
+    countries: () => import('./pages/CountriesPage.svelte'),
     geofences: () => import('./pages/GeofencesPage.svelte'),
     family: () => import('./pages/FamilyPage.svelte'),
     sharing: () => import('./pages/SharingPage.svelte'),

@@ -27,6 +27,7 @@ export interface SearchRequest {
   limit?: number
   after?: string
   days?: boolean
+  answer?: boolean
 }
 
 /** Longer query strings are sent as a body, because servers and proxies limit the length of a URL. */

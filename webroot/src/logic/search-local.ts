@@ -17,7 +17,7 @@ export interface LocalResults {
 
 export const NO_LOCAL_RESULTS: LocalResults = { rows: [], days: [] }
 
-const PAGES: Page[] = ['life', 'map', 'places', 'geofences', 'family', 'sharing', 'zones', 'trips', 'years', 'photos', 'mail', 'chats', 'people', 'vitals', 'add', 'devices', 'settings', 'status', 'about']
+const PAGES: Page[] = ['life', 'map', 'places', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'years', 'photos', 'mail', 'chats', 'people', 'vitals', 'add', 'devices', 'settings', 'status', 'about']
 
 /** An excluded word or a filter such as `in:`, which only the server understands. */
 const OPERATOR = /(^|\s)(-\S|(kind|in|from|before|after|subject|label|has):)/i
@@ -32,14 +32,16 @@ interface Query {
 const inArea = (area: string) => emphasise(w.search.inArea(area), area)
 const isFound = (town: { name: string; country: string }, q: Query) => matches(town.name, q.text) || q.countries.has(town.country)
 
+export function buildDayRow(life: Life | null | undefined, day: DayNumber): Row {
+  const town = life?.towns[life.night(day)]
+  return { key: `day:${day}-${day}`, kind: 'day', title: unmarked(fullDay(day)), detail: town?.name ?? '', reason: unmarked(w.search.dateMatches), hue: town?.hue, to: { page: 'day', id: isoOf(day) } }
+}
+
 function dateRows(life: Life | null, text: string, now?: DayNumber): Row[] {
   return daysOf(text, now).flatMap(({ from, to }): Row[] => {
     const row = { key: `day:${from}-${to}`, kind: 'day', detail: '', reason: unmarked(w.search.dateMatches) }
     if (life && (to < life.first || from > life.last)) return []
-    if (from === to) {
-      const town = life?.towns[life.night(from)]
-      return [{ ...row, title: unmarked(fullDay(from)), detail: town?.name ?? '', hue: town?.hue, to: { page: 'day', id: isoOf(from) } }]
-    }
+    if (from === to) return [buildDayRow(life, from)]
     if (!life) return []
     const year = String(yearOf(from))
     const month: Route = { page: 'life', range: { from: isoOf(from), to: isoOf(to + 1) } }

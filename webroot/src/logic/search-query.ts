@@ -1,6 +1,6 @@
-import type { FilterType, ParsedFilter, SearchRequest } from '../api/search'
+import type { FilterType, ParsedFilter, SearchRequest, SearchResponse } from '../api/search'
 import { w } from '../words'
-import { dayOf, dayRange, isoOf, longDay, monthYear } from '../words/format'
+import { type DayNumber, dayOf, dayRange, isoOf, longDay, monthYear } from '../words/format'
 import { type Period, yearOf } from './life'
 import { plain } from './search'
 import { withOptions, withText } from './search-route'
@@ -68,6 +68,13 @@ export function chipsOf(route: Route, text: string, parsed: ParsedFilter[], pers
 export function askedPlace(parsed: ParsedFilter[]): string | undefined {
   const isQuestion = parsed.length === 2 && parsed.some(({ type, value }) => type === 'kind' && value === 'place,trip')
   return isQuestion ? parsed.find(({ type }) => type === 'place')?.value : undefined
+}
+
+/** The day of a query that has exactly one date. */
+export function findAskedDay({ filters, answer, unanswered }: Pick<SearchResponse, 'filters' | 'answer' | 'unanswered'>): DayNumber | undefined {
+  const question = (answer ?? unanswered)?.interpretation
+  const ends = question ? [question.from, question.to] : filters.filter(({ type }) => type === 'time').flatMap(({ value }) => value.split('/'))
+  return ends[0] && new Set(ends).size === 1 ? dayOf(ends[0]) : undefined
 }
 
 /** A text with its probable typos replaced. */

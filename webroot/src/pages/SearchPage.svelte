@@ -1,13 +1,14 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
   import { untrack } from 'svelte'
+  import SearchAnswer from '../answers/SearchAnswer.svelte'
   import { searchRecord } from '../api/search'
   import TopPlays from '../listening/TopPlays.svelte'
   import { nameOf } from '../logic/entries'
-  import { dayOf, hereOn, longDay, monthYear, today } from '../words/format'
+  import { hereOn, monthYear, today } from '../words/format'
   import { scopeOfSearch } from '../logic/listening'
-  import { NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
-  import { askedPlace, chipsOf, periodOf, requestOf } from '../logic/search-query'
+  import { buildDayRow, NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
+  import { askedPlace, chipsOf, findAskedDay, periodOf, requestOf } from '../logic/search-query'
   import { withOptions, withText } from '../logic/search-route'
   import { groupRows, kindLabel, mergeRows } from '../logic/search-rows'
   import { marksByYear } from '../logic/search-when'
@@ -69,16 +70,16 @@
   const hits = $derived([...(response?.results ?? []), ...(outcome?.others ?? [])])
   const parsed = $derived(response?.filters ?? [])
   const asked = $derived(askedPlace(parsed))
-  /** Places come with their last visit, the latest first. */
-  const lastVisit = $derived(asked && !Object.values(applied).some(Boolean) ? hits.find((hit) => hit.kind === 'place' && hit.source === 'lake')?.date : undefined)
-  const listeningScope = $derived(response?.total ? scopeOfSearch(response, applied) : undefined)
+  const question = $derived((response?.answer ?? response?.unanswered)?.interpretation)
+  const askedDay = $derived(response && !stale && isGrouped(applied) ? findAskedDay(response) : undefined)
+  const listeningScope = $derived(response?.total && !response.answer ? scopeOfSearch(response, applied) : undefined)
   const local = $derived.by(() => {
     if (applied.person || applied.place || applied.sort || applied.like || lake.life === undefined) return NO_LOCAL_RESULTS
     const found = searchLocally(lake.life, places.all ?? [], asked ? townName(asked) : text, periodOf(applied))
     const rows = found.rows.filter((row) => (!applied.kind || row.kind === applied.kind) && (!asked || row.kind === 'town' || row.kind === 'trip'))
     return { rows, days: rows.length || !applied.kind ? found.days : [] }
   })
-  const rows = $derived(mergeRows(local.rows, hits, lake.life))
+  const rows = $derived(mergeRows(askedDay === undefined ? local.rows : [buildDayRow(lake.life, askedDay), ...local.rows], hits, lake.life))
   const groups = $derived(groupRows(rows, response?.counts.kinds ?? {}))
   const total = $derived(groups.reduce((sum, group) => sum + group.count, 0))
   const isList = $derived(!isGrouped(applied) || (groups.length === 1 && !local.rows.length))
@@ -103,7 +104,8 @@
     if (!isActive) heading = undefined
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
     else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
-    else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: lastVisit ? s.lastVisit(longDay(dayOf(lastVisit))) : days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
+    else if (question) heading = { words: '', query, lead: '' }
+    else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
 </script>
 
@@ -114,14 +116,18 @@
     <input type="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus={!untrack(() => isActive)} autocomplete="off" oninput={(e) => router.update(withText(router.route, e.currentTarget.value))} />
   </label>
   <h1 class="large" aria-live="polite">{#if heading}<Rich text={heading.words} /> <b><bdi>{heading.query}</bdi></b>{:else}{w.bar.search}{/if}</h1>
-  <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
+  {#if response && question && !stale}
+    {#key key}<SearchAnswer outcome={response} />{/key}
+  {:else}
+    <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
+  {/if}
   <FilterBar {chips} {likeTitle} {offerText} people={[...new Set(hits.flatMap((hit) => (hit.person ? [nameOf(hit.person)] : [])))]} active={isActive} />
   <Notices {outcome} status={status.latest} onretry={() => retries++} />
   {#if isActive}
     <div class="columns">
       <div>
         {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
-        <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} />
+        <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} isBelowAnswer={!!question && local.rows[0]?.kind !== 'day'} />
         {#if isList && (hasMoreLocal || response?.next)}
           <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
         {/if}

@@ -22,7 +22,7 @@
 
   /** Where each page belongs in the bar, and in the tabs of phones. */
   const HOME: Record<Page, Page> = {
-    life: 'life', day: 'life', map: 'map', geofences: 'map', family: 'map', places: 'places', place: 'places', trips: 'trips', trip: 'trips', years: 'years',
+    life: 'life', day: 'life', map: 'map', geofences: 'map', family: 'map', places: 'places', place: 'places', countries: 'places', trips: 'trips', trip: 'trips', years: 'years',
     photos: 'photos', mail: 'mail', chats: 'chats', people: 'people', vitals: 'vitals',
     memories: 'memories', search: 'memories', add: 'add', devices: 'settings', sharing: 'settings', zones: 'settings', settings: 'settings', status: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', accounts: 'settings', sessions: 'settings', audit: 'settings', about: 'settings', parts: 'settings',
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** Text in which *stars* make words bold. */
-  let { text }: { text: string } = $props()
-  const pieces = $derived(text.split('*'))
+  /** Text in which *stars*, or another mark, make words bold. */
+  let { text, mark = '*' }: { text: string; mark?: string } = $props()
+  const pieces = $derived(text.split(mark))
 </script>
 
 {#each pieces as piece, i (i)}{#if i % 2}<b>{piece}</b>{:else}{piece}{/if}{/each}

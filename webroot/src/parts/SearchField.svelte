@@ -4,9 +4,12 @@
   import { withText } from '../logic/search-route'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
+  import SuggestedQuestions from './SuggestedQuestions.svelte'
 
   let field: HTMLInputElement
   let focused = $state(false)
+  /** A click or the shortcut opens the suggestions, so that they are not in the way of the Tab key. */
+  let isSuggesting = $state(false)
   const text = $derived(router.route.page === 'search' ? (router.route.find ?? '') : '')
 
   function find(value: string) {
@@ -15,10 +18,12 @@
   }
 
   function onkeydown(e: KeyboardEvent) {
+    if (e.key === 'Escape') isSuggesting = false
     if (e.key !== '/' || isTyping(e.target) || e.ctrlKey || e.metaKey || e.altKey || !field.offsetParent) return
     e.preventDefault()
     field.focus()
     field.select()
+    isSuggesting = true
   }
 
   function leave(e: KeyboardEvent) {
@@ -28,17 +33,33 @@
   }
 </script>
 
-<svelte:window {onkeydown} />
+<svelte:window {onkeydown} onhashchange={() => (isSuggesting = false)} />
 
-<label class="field">
-  <Search size={18} strokeWidth={1.75} aria-hidden="true" />
-  <input bind:this={field} type="search" aria-label={w.bar.search} placeholder={w.bar.search} value={text} autocomplete="off" spellcheck="false"
-    oninput={(e) => find(e.currentTarget.value)} onkeydown={leave} onfocus={() => (focused = true)} onblur={() => (focused = false)} data-testid="search" />
-  <kbd aria-hidden="true">{focused ? 'Esc' : '/'}</kbd>
-</label>
+<div class="search" onfocusout={(e) => (isSuggesting &&= e.currentTarget.contains(e.relatedTarget as Node | null))}>
+  <label class="field">
+    <Search size={18} strokeWidth={1.75} aria-hidden="true" />
+    <input bind:this={field} type="search" aria-label={w.bar.search} placeholder={w.bar.search} value={text} autocomplete="off" spellcheck="false"
+      oninput={(e) => find(e.currentTarget.value)} onkeydown={leave} onclick={() => (isSuggesting = true)} onfocus={() => (focused = true)} onblur={() => (focused = false)} data-testid="search" />
+    <kbd aria-hidden="true">{focused ? 'Esc' : '/'}</kbd>
+  </label>
+  {#if isSuggesting && router.route.page !== 'search'}<div class="card" tabindex="-1"><SuggestedQuestions /></div>{/if}
+</div>
 
 <style>
-  .field {
+  .card {
+    position: absolute;
+    top: calc(100% + var(--s4));
+    right: 0;
+    z-index: 10;
+    width: 380px;
+  }
+
+  .card :global(h2) {
+    padding: var(--s12) var(--s12) 0;
+  }
+
+  .search {
+    position: relative;
     flex: 0 1 296px;
     min-width: 0;
   }

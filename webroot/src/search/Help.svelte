@@ -2,6 +2,7 @@
   import { today } from '../words/format'
   import { yearOf } from '../logic/life'
   import { formatRoute } from '../logic/url'
+  import SuggestedQuestions from '../parts/SuggestedQuestions.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 
@@ -12,6 +13,7 @@
 </script>
 
 <div class="sections" data-testid="search-help">
+  <SuggestedQuestions />
   <section>
     <h2>{w.search.examplesTitle}</h2>
     <dl>{#each examples as [find, meaning] (find)}<dt><a class="link" href={formatRoute({ page: 'search', find })}>{find}</a></dt><dd class="dim">{meaning}</dd>{/each}</dl>

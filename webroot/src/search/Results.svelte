@@ -15,9 +15,11 @@
     list: Row[] | undefined
     /** Whether the server's rows still belong to the previous query. */
     stale: boolean
+    /** Below an answer, no row is selected at first, so that Enter after a question does not leave the page. */
+    isBelowAnswer: boolean
   }
   /** The results, and their selection with the arrow keys and Enter. */
-  let { groups, list, stale }: Props = $props()
+  let { groups, list, stale, isBelowAnswer }: Props = $props()
 
   let root: HTMLElement
   let announcement = $state('')
@@ -25,7 +27,7 @@
   let openWhenLoaded = $state(false)
 
   const shown = $derived(list ?? groups.flatMap((group) => group.rows))
-  const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? shown[0])
+  const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? (isBelowAnswer ? undefined : shown[0]))
   const arePhotos = (all: Row[]) => all.length > 0 && all.every((row) => row.kind === 'media')
   const isInGrid = (row: Row) => arePhotos(list ?? [row])
   const routeOf = (row: Row): Route => (isInGrid(row) ? { ...router.route, photo: row.id } : row.to) ?? withOptions(router.route, { record: row.id })
@@ -38,7 +40,7 @@
   })
 
   async function move(step: number, inField: boolean) {
-    serverSearch.selected = shown.at((shown.findIndex((row) => row === selected) + step) % shown.length)?.key
+    serverSearch.selected = shown.at(selected ? (shown.indexOf(selected) + step) % shown.length : Math.min(0, step))?.key
     await tick()
     const link = root.querySelector<HTMLElement>('.selected .result, .selected > button')
     link?.parentElement?.scrollIntoView({ block: 'nearest' })

@@ -30,7 +30,7 @@ async function otherKinds(request: SearchRequest, { counts, results }: SearchRes
   for (let round = 0; round < MAX_FOLLOW_UPS; round++) {
     const missing = Object.keys(counts.kinds).filter((kind) => ![...results, ...found].some((hit) => hit.kind === kind))
     if (!missing.length) break
-    const page = await search({ ...request, kind: missing.join(), limit: PAGE_SIZE }, signal)
+    const page = await search({ ...request, kind: missing.join(), limit: PAGE_SIZE, answer: false }, signal)
     // A search by meaning finds more of a kind when it is limited to that kind.
     found.push(...missing.flatMap((kind) => page.results.filter((hit) => hit.kind === kind).slice(0, counts.kinds[kind])))
   }
@@ -65,7 +65,7 @@ class Search {
       const outcome = await this.#load(key, asked, byKind, signal)
       if (signal.aborted) return
       this.#show(outcome)
-      if (outcome.response?.indexing) this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
+      if (outcome.response?.indexing || outcome.response?.unanswered?.reason === 'indexing') this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
     }
     if (request) this.#timer = setTimeout(load, isTyping ? DEBOUNCE : 0, request)
     else this.#show({ key, text: '' })
@@ -81,7 +81,7 @@ class Search {
     if (!before?.response?.next || !this.#request || this.loadingMore) return
     this.loadingMore = true
     try {
-      const { results, next } = await search({ ...this.#request, limit: PAGE_SIZE, after: before.response.next }, signal)
+      const { results, next } = await search({ ...this.#request, limit: PAGE_SIZE, after: before.response.next, answer: false }, signal)
       if (!signal.aborted) this.outcome = { ...before, response: { ...before.response, results: [...before.response.results, ...results], next } }
     } catch (e) {
       lake.report(e)
@@ -101,7 +101,7 @@ class Search {
     try {
       const [response, when] = await Promise.all([
         search({ ...request, limit: Math.min(MAX_LIMIT, Math.max(PAGE_SIZE, loaded)), days: true }, signal),
-        needsAllTime ? search({ ...allTime, limit: 1, days: true }, signal) : undefined,
+        needsAllTime ? search({ ...allTime, limit: 1, days: true, answer: false }, signal) : undefined,
       ])
       return { key, text: request.q, response, others: byKind ? await otherKinds(request, response, signal) : [], when: (when ?? response).counts }
     } catch (e) {

@@ -14,7 +14,7 @@ export const listening: typeof import('./en-listening').listening = {
   retry: 'Erneut versuchen',
   session: (ms, n, names, others) =>
     `${plays(n)} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` und ${plural(others, 'weiterer', 'weitere')}` : ''}`,
-  example: (town) => [`was habe ich in ${town} gehört`, 'Deine Top-Künstler und -Titel dort'],
+  example: (town) => [`was habe ich in ${town} gehört`, 'Deine Top-Künstler dort'],
   artist: 'Künstler',
   preview: 'Vorschau',
   profile: (name) => `Profil ${name}`,

@@ -10,7 +10,6 @@ export const search: typeof en = {
   failed: 'Suche fehlgeschlagen',
   invalid: 'Prüfe deine Suche',
   days: (n, first) => (n === 1 ? `An einem Tag, im ${first}.` : `An ${count(n)} Tagen, erstmals im ${first}.`),
-  lastVisit: (day) => `Letzter Besuch: ${day}.`,
   none: 'Prüfe die Schreibweise oder versuche es mit anderen Wörtern.',
   noneFiltered: 'Entferne einen Filter, um mehr zu finden.',
   noData: 'Es gibt noch nichts zu durchsuchen.',
@@ -84,7 +83,7 @@ export const search: typeof en = {
   wordsOnly: 'Es wird nur nach Wörtern gesucht.',
   toSettings: 'Einstellungen öffnen',
 
-  hint: 'Finde E-Mails, Notizen, Termine, Kontakte, Webseiten, Orte, Reisen und Tage.',
+  hint: 'Stelle eine Frage oder finde E-Mails, Notizen, Termine, Kontakte, Webseiten, Orte, Reisen und Tage.',
   examplesTitle: 'Beispiele',
   examples: (town, year) => [
     ['Hotel Buchung', 'Eines dieser Wörter, der beste Treffer zuerst'],
@@ -94,6 +93,7 @@ export const search: typeof en = {
   ],
   syntaxTitle: 'Suchsyntax',
   syntax: [
+    ['wann, wo, wie oft, wie weit', 'Eine Frage zu Orten, Reisen, Personen, Gesundheit, Musik oder Fotos'],
     ['"letzter Zug"', 'Genaue Wortfolge'],
     ['Zug -Ticket', 'Ein Wort ausschließen'],
     ['Foto*', 'Wörter mit diesem Anfang'],

@@ -7,6 +7,7 @@ import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { chats } from './de-chats'
+import { answers } from './de-answers'
 import { listening } from './de-listening'
 import { mail } from './de-mail'
 import { immich } from './de-immich'
@@ -83,7 +84,7 @@ export const de: Words = {
     sample: 'Beispieldaten',
   },
   pages: {
-    life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
+    life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', countries: 'Tage pro Land', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
     geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   },
@@ -367,6 +368,7 @@ export const de: Words = {
     in: (town) => `Ort in ${town}`,
     rename: 'Umbenennen',
     renamed: (name) => `Umbenannt in ${name}`,
+    visits: 'Alle Besuche',
     every: 'Besuche nach Jahr',
     hours: 'Typische Zeiten',
     hoursLabel: 'Wie oft du hier warst, nach Wochentag und Stunde',
@@ -384,6 +386,7 @@ export const de: Words = {
   photos,
   mail,
   chats,
+  answers,
   listening,
   people,
   items,

@@ -13,7 +13,7 @@ export const listening = {
   retry: 'Try again',
   session: (ms: number, plays: number, names: string[], others: number) =>
     `${plural(plays, 'play')} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` and ${count(others)} more` : ''}`,
-  example: (town: string): [query: string, meaning: string] => [`what did I listen to in ${town}`, 'Your top artists and tracks there'],
+  example: (town: string): [query: string, meaning: string] => [`what did I listen to in ${town}`, 'Your top artists there'],
   artist: 'Artist',
   preview: 'preview',
   profile: (name: string) => `profile ${name}`,

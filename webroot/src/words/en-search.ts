@@ -10,7 +10,6 @@ export const search = {
   failed: 'Search failed',
   invalid: 'Check your search',
   days: (n: number, first: string) => (n === 1 ? `On one day, in ${first}.` : `On ${count(n)} days, starting in ${first}.`),
-  lastVisit: (day: string) => `Last visit: ${day}.`,
   none: 'Check the spelling, or try other words.',
   noneFiltered: 'Try removing a filter.',
   noData: 'There is nothing to search yet.',
@@ -85,7 +84,7 @@ export const search = {
   wordsOnly: 'Showing word matches only.',
   toSettings: 'Open settings',
 
-  hint: 'Find emails, notes, events, contacts, web history, places, trips and dates.',
+  hint: 'Ask a question, or find emails, notes, events, contacts, web history, places, trips and dates.',
   examplesTitle: 'Try',
   examples: (town: string, year: number): [query: string, meaning: string][] => [
     ['hotel booking', 'Any of these words, best match first'],
@@ -95,6 +94,7 @@ export const search = {
   ],
   syntaxTitle: 'Syntax',
   syntax: [
+    ['when, where, how many, how far', 'A question about places, travel, people, health, music or photos'],
     ['"night train"', 'Exact phrase'],
     ['train -ticket', 'Exclude a word'],
     ['photo*', 'Words that start with this'],

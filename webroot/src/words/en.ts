@@ -7,6 +7,7 @@ import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { chats } from './en-chats'
+import { answers } from './en-answers'
 import { listening } from './en-listening'
 import { mail } from './en-mail'
 import { immich } from './en-immich'
@@ -76,7 +77,7 @@ export const en = {
   },
 
   pages: {
-    life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
+    life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', countries: 'Days per country', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
     geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   },
@@ -364,6 +365,7 @@ export const en = {
     in: (town: string) => `Place in ${town}`,
     rename: 'Rename',
     renamed: (name: string) => `Renamed to ${name}`,
+    visits: 'All visits',
     every: 'Visits by year',
     hours: 'Typical times',
     hoursLabel: 'How often you were here, by weekday and hour',
@@ -381,6 +383,7 @@ export const en = {
   photos,
   mail,
   chats,
+  answers,
   listening,
   people,
   items,

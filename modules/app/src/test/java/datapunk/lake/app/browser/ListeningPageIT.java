@@ -99,6 +99,9 @@ class ListeningPageIT extends BrowserTestCase {
     void searchShowsWhatWasPlayedInJapan() {
         BrowserSession session = open(Screen.PHONE).go("#/search");
         session.page.locator("input[type=search]:visible").fill("What did I listen to in Japan?");
+        assertThat(session.byTestId("answer-rows").locator("li"))
+                .containsText(new String[] {"Perfume", "<b>Cornelius</b>"});
+        session.go("#/search?kind=listening&place=JP");
         assertThat(artists(session)).hasText(new String[] {"Perfume", "<b>Cornelius</b>"});
         session.awaitText("11 plays, 44");
         session.checkPage("listening-search");

@@ -37,7 +37,8 @@ class SearchPlacesPageIT extends BrowserTestCase {
             assertThat(session.byTestId("photo-number")).hasText("4 von 4");
             assertThat(session.byTestId("viewer").locator("h2")).hasText("tram.jpg");
 
-            session.go("#/search?find=wann+war+ich+zuletzt+in+Lissabon").awaitText("Letzter Besuch: 14. Mai 2021.");
+            session.go("#/search?find=wann+war+ich+zuletzt+in+Lissabon")
+                    .awaitText("Du warst zuletzt am 14. Mai 2021 in Lissabon.");
             assertThat(session.byTestId("group-town")).containsText("Lissabon");
             assertThat(session.byTestId("group-trip")).containsText("Lissabon");
             assertThat(session.byTestId("group-place")).containsText("Lissabon, Portugal");
