@@ -2,7 +2,7 @@
   import { SvelteMap } from 'svelte/reactivity'
   import { type VitalKind, vitalKinds } from '../api/vitals'
   import { dayOf, hereOn, isoOf, today } from '../words/format'
-  import { formatRoute } from '../logic/url'
+  import { formatRoute, type Route } from '../logic/url'
   import Choice from '../parts/Choice.svelte'
   import Pager from '../parts/Pager.svelte'
   import { lake } from '../state/lake.svelte'
@@ -13,7 +13,7 @@
   import Summary from '../vitals/Summary.svelte'
   import type { Trend } from '../vitals/trend'
   import { kindName, MAIN_KINDS } from '../vitals/units'
-  import Workouts from '../vitals/Workouts.svelte'
+  import WorkoutBrowser from '../vitals/WorkoutBrowser.svelte'
   import { isTyping } from '../logic/keys'
   import { w } from '../words'
 
@@ -45,8 +45,9 @@
   const shown = $derived(JSON.parse(period) as Shown)
 
   const name = $derived(shown.zoom === 'year' ? w.vitals.allYears : periodName(shown))
-  const before = $derived(shown.from > first ? routeAt(shown.zoom, isoOf(dayOf(shown.from) - 1), extra?.kind) : undefined)
-  const next = $derived(shown.to <= last ? routeAt(shown.zoom, shown.to, extra?.kind) : undefined)
+  const moveTo = (date: string): Route => ({ page: 'vitals', options: { ...options, ...routeAt(shown.zoom, date, extra?.kind).options } })
+  const before = $derived(shown.from > first ? moveTo(isoOf(dayOf(shown.from) - 1)) : undefined)
+  const next = $derived(shown.to <= last ? moveTo(shown.to) : undefined)
   const labels = $derived(shown.zoom === 'week' ? w.vitals.week : shown.zoom === 'day' ? w.vitals.month : w.vitals.year)
   const cards = $derived(charted.map(({ kind }) => {
     const done = loaded.get(kind)
@@ -92,12 +93,10 @@
           {#each charted as kind (kind.kind)}<SeriesSection {kind} {shown} {zone} extra={extra?.kind} onloaded={(done, trend) => loaded.set(kind.kind, { shown: done, trend })} />{/each}
         </div>
       {/if}
-      {#key shown}
-        <div>
-          {#if hasNights}<Nights {shown} {zone} />{/if}
-          {#if workouts}<Workouts {shown} {zone} />{/if}
-        </div>
-      {/key}
+      <div>
+        {#if hasNights}{#key shown}<Nights {shown} {zone} />{/key}{/if}
+        {#if workouts}<WorkoutBrowser {shown} {zone} />{/if}
+      </div>
     </div>
   {/if}
 </div>

@@ -39,8 +39,7 @@
   }
 </script>
 
-<section data-testid="workouts" aria-busy={busy}>
-  <h2>{w.entries.names.workout}</h2>
+<div data-testid="workouts" aria-busy={busy}>
   {#if all?.length && !next}<p class="dim num" data-testid="totals">{totalsText(all)}</p>{/if}
   <ol class="rows">
     {#each all?.slice(0, listed) ?? [] as e (e.id)}
@@ -54,7 +53,7 @@
   </ol>
   {#if next || listed < (all?.length ?? 0)}<button class="button" onclick={showMore}>{w.vitals.moreWorkouts}</button>
   {:else if all?.length === 0}<p class="dim">{w.vitals.noWorkouts}</p>{/if}
-</section>
+</div>
 
 <style>
   a {

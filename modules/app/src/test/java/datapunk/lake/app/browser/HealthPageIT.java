@@ -76,6 +76,10 @@ class HealthPageIT extends BrowserTestCase {
                     .locator("li")
                     .nth(HealthExports.RUNS - 1)
                     .waitFor();
+            session.page.getByLabel("Type of sport").selectOption("run");
+            session.page.getByLabel("Sort").selectOption("distance");
+            session.button("Show all " + HealthExports.RUNS).waitFor();
+            session.byTestId("personal-records").getByText("31 min").waitFor();
             clickBar(session, 3, 12);
             awaitPeriod(session, "March 2024");
             Locator steps = session.awaitIdle().byTestId("series-steps");
