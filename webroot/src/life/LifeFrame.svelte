@@ -19,6 +19,8 @@
     /** What lies under the headline: the sea, or the land of a town. */
     isOnLand?: boolean
     headline: string[]
+    /** The addresses that parts of the headline lead to, by their index. */
+    headlineLinks?: Record<number, string>
     homes: TownType[]
     playing: boolean
     onplay: () => void
@@ -32,7 +34,7 @@
     ribbon: Snippet
   }
   /** The page of a life: the map above, the ribbon below, and one sentence between them. */
-  let { width = $bindable(), height = $bindable(), idle, ribbonHeight, isOnLand = false, headline, homes, playing, onplay, sideTitle, rows, map, card, years, said, ribbon }: Props = $props()
+  let { width = $bindable(), height = $bindable(), idle, ribbonHeight, isOnLand = false, headline, headlineLinks = {}, homes, playing, onplay, sideTitle, rows, map, card, years, said, ribbon }: Props = $props()
 
   const TOLD = 108
   const isPhone = $derived(width <= 700)
@@ -48,7 +50,7 @@
       {@render map()}
       <div class="scrim"></div>
       <header>
-        <h1 class="large">{#each headline as line, i (i)}<span><Rich text={line} /></span>{' '}{/each}</h1>
+        <h1 class="large">{#each headline as line, i (i)}<span>{#if headlineLinks[i]}<a href={headlineLinks[i]}><Rich text={line} /></a>{:else}<Rich text={line} />{/if}</span>{' '}{/each}</h1>
         {#if homes.length}<p class="homes dim">{w.life.homes} {#each homes as h, i (i)}{i ? (i === homes.length - 1 ? ` ${w.and} ` : ', ') : ''}<Town name={h.name} hue={h.hue} />{/each}</p>{/if}
         {#if !isPhone}{@render sample()}{/if}
       </header>
@@ -69,6 +71,16 @@
 </div>
 
 <style>
+  h1 a {
+    text-decoration: underline 2px var(--edge);
+    text-underline-offset: 0.14em;
+    pointer-events: auto;
+  }
+
+  h1 a:hover {
+    text-decoration-color: var(--accent);
+  }
+
   .life {
     position: relative;
     height: 100%;

@@ -11,6 +11,7 @@
   import { locale } from '../words/locale'
   import { lineLayout, monthAxis, monthsLayout, yearColumn, yearsLayout } from '../logic/ribbon'
   import { townId } from '../logic/titles'
+  import { formatRoute } from '../logic/url'
   import { townsIn } from '../logic/year'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, ownDot, type Scene } from '../map/scene'
@@ -167,7 +168,7 @@
   <svg width="100%" height="20" viewBox="0 2 30 20" preserveAspectRatio="none" aria-hidden="true"><Ribbon {life} from={first} to={last} layout={lineLayout(first, last, 30)} /></svg>
 {/snippet}
 
-<LifeFrame bind:width bind:height {idle} ribbonHeight={bandHeight} {headline} {homes} {playing} onplay={play} sideTitle={side.title} rows={side.rows}>
+<LifeFrame bind:width bind:height {idle} ribbonHeight={bandHeight} {headline} headlineLinks={{ 1: formatRoute({ page: 'countries', ...(range && { range }) }) }} {homes} {playing} onplay={play} sideTitle={side.title} rows={side.rows}>
   {#snippet map()}
     <MapView {scene} {start} dots={ownDot(here)} bind:map={lakeMap} label={w.life.map} events={{
       idle: (is) => (idle = is),

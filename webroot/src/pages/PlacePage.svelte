@@ -1,9 +1,10 @@
 <script lang="ts">
+  import AnswerList from '../answers/AnswerList.svelte'
   import { create as createGeofence } from '../api/geofences'
   import { errorText } from '../api/http'
   import * as api from '../api/lake'
   import Notes from '../edit/Notes.svelte'
-  import { count, weekdayLetters } from '../words/format'
+  import { count, type DayNumber, isoOf, weekdayLetters } from '../words/format'
   import { including, viewOf } from '../logic/geo'
   import { yearOf } from '../logic/life'
   import { locale } from '../words/locale'
@@ -15,7 +16,7 @@
   import Sheet from '../parts/Sheet.svelte'
   import Highlights from '../photos/Highlights.svelte'
   import { placeDiscs } from '../places/discs'
-  import { placeSummary } from '../places/summary'
+  import PlaceSummary from '../places/PlaceSummary.svelte'
   import HidePlaceButton from '../sharing/HidePlaceButton.svelte'
   import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
@@ -76,6 +77,14 @@
     }
   }
 
+  /** A mark is too thin to hit. With a keyboard, the list of visits leads to the same days. */
+  function openNearestDay(e: MouseEvent & { currentTarget: Element }, days: DayNumber[]) {
+    const box = e.currentTarget.getBoundingClientRect()
+    const measureGap = (day: DayNumber) => Math.abs(box.left + ((yearColumn(day) + 0.5) / 366) * box.width - e.clientX)
+    const [nearest] = days.toSorted((a, b) => measureGap(a) - measureGap(b))
+    if (nearest !== undefined) router.navigate({ page: 'day', id: isoOf(nearest) })
+  }
+
   const discs = $derived(placeDiscs(places.all ?? [], id))
   const own = $derived(discs.find((d) => d.id === id))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, names: true, marks: { rings: own ? [{ at: own.at, radius: own.radius + 5 }] : [], lines: [] }, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt?place=${id}`, faint: false, isOfPlace: true } })
@@ -106,7 +115,7 @@
           <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => (renaming = undefined)}>{w.cancel}</button></div>
         </form>
       {/if}
-      <p class="lead">{shown && placeSummary(shown)}</p>
+      <p class="lead">{#if shown}<PlaceSummary {shown} />{/if}</p>
       {#if place.address}<p class="dim">{place.address}</p>{/if}
       <p class="areas"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button><HidePlaceButton {place} /></p>
       <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
@@ -115,7 +124,7 @@
       <ol class="years">
         {#each years as y (y.year)}
           <li><span class="num">{y.year}</span>
-            <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true"><path d={y.days.map((d) => `M${yearColumn(d) + 0.5} 0v16`).join('')} stroke="var(--town{place.hue})" stroke-width="1.1" /></svg>
+            <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true" class:marked={y.days.length} onclick={(e) => openNearestDay(e, y.days)}><path d={y.days.map((d) => `M${yearColumn(d) + 0.5} 0v16`).join('')} stroke="var(--town{place.hue})" stroke-width="1.1" /></svg>
             <span class="num">{count(y.visits)}</span></li>
         {/each}
       </ol>
@@ -128,6 +137,8 @@
         <span></span>
         {#each { length: 24 - FIRST_HOUR }, h}<span class="small dim num">{h % 3 ? '' : h + FIRST_HOUR}</span>{/each}
       </div>
+      <h2>{w.place.visits}</h2>
+      <AnswerList query={{ operation: 'list', subject: 'visits', place_id: place.id }} />
     </Sheet>
   {:else if isUnknown}
     <Sheet label={w.place.unknown}><p class="above"></p><h1>{w.place.unknown}</h1><p><a class="link" href="#/places">{w.place.all}</a></p></Sheet>
@@ -186,6 +197,10 @@
     height: 16px;
     border-radius: 2px;
     background: var(--press);
+  }
+
+  .marked {
+    cursor: pointer;
   }
 
   .hours {

@@ -70,6 +70,7 @@
     </p>
     <h1>{w.pages.places}</h1>
     {#if town}
+      <p><a class="link" href={href('countries')}>{w.pages.countries}</a></p>
       <Unnamed onpoint={showOnMap} />
       <h2><Town name={town.name} hue={town.hue} /></h2>
       <ol class="rows">
@@ -112,15 +113,15 @@
     margin: 0 calc(-1 * var(--s24));
   }
 
-  a {
+  li a {
     display: flex;
     justify-content: space-between;
     gap: var(--s16);
     padding: var(--s8) var(--s24);
   }
 
-  a:hover,
-  a:focus-visible {
+  li a:hover,
+  li a:focus-visible {
     background: var(--press);
   }
 
@@ -133,7 +134,7 @@
       margin: 0 -20px;
     }
 
-    a {
+    li a {
       padding: var(--s8) 20px;
     }
   }

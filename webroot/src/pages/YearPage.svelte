@@ -6,6 +6,7 @@
   import { locale } from '../words/locale'
   import { monthsLayout } from '../logic/ribbon'
   import { country } from '../logic/titles'
+  import { formatRoute } from '../logic/url'
   import { bestDays, distances, periodOf, totalMetres, townsIn, weekendsAway, yearSentence } from '../logic/year'
   import Globe from '../map/Globe.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
@@ -112,6 +113,7 @@
           {#if withoutTown}<li class="dim"><i class="dot" style:--c="var(--edge)"></i>{w.year.onlyEntries}<span class="num">{count(withoutTown)}</span></li>{/if}
           {#if unknown}<li class="dim"><i class="dot" style:--c="var(--gap)"></i>{w.day.nothing}<span class="num">{count(unknown)}</span></li>{/if}
         </ul>
+        <a class="link countries" href={formatRoute({ page: 'countries', range: days })}>{w.pages.countries}</a>
       </section>
       <section hidden={!best.length && !weekends}>
         <h2>{w.year.bestDays}</h2>
@@ -338,6 +340,10 @@
   }
 
   @media print {
+    .countries {
+      display: none;
+    }
+
     .page {
       padding: 0;
       overflow: visible;

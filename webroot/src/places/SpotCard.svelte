@@ -8,7 +8,7 @@
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
-  import { placeSummary } from './summary'
+  import PlaceSummary from './PlaceSummary.svelte'
 
   interface Props {
     at: LonLat
@@ -40,7 +40,7 @@
     <button class="button plain icon tool" aria-label={w.close} onclick={onclose}><X size={18} /></button>
     {#if shown}
       <h2>{shown.place.name}</h2>
-      <p>{placeSummary(shown)}</p>
+      <p><PlaceSummary {shown} /></p>
       <p class="actions"><a class="link" href={href('place', shown.place.id)}>{w.place.open}</a></p>
     {:else if days?.length}
       <h2>{w.map.passedOn(days.length)}</h2>
