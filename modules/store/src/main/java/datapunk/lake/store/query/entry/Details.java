@@ -68,6 +68,11 @@ record Details(
     private static final int BRIEF = 300;
     private static final JsonObject NONE = new JsonObject(Map.of());
 
+    /** Nearly every row of a scan of plays has these attributes, so they are parsed only once. */
+    private static final JsonObject MUSIC = new JsonObject(Map.of("medium", "music"));
+
+    private static final String MUSIC_JSON = MUSIC.encode();
+
     /** The details of a row with the columns of {@link ItemScan}. */
     static Details of(Row row, ObservationKind kind, ItemId id) {
         String json = row.getString(ItemScan.ATTRIBUTES);
@@ -80,7 +85,7 @@ record Details(
                         || json.contains("\"utcAssumed\"")
                         || json.contains("\"timeAlternatives\"")
                         || json.contains("\"floating\""));
-        JsonObject attributes = isNeeded ? new JsonObject(json) : NONE;
+        JsonObject attributes = MUSIC_JSON.equals(json) ? MUSIC : isNeeded ? new JsonObject(json) : NONE;
         String[] people = row.getArrayOfStrings(ItemScan.PEOPLE);
         String shape = row.getString(ItemScan.SHAPE);
         boolean isPoint = shape != null && shape.startsWith("{\"type\":\"Point\"");

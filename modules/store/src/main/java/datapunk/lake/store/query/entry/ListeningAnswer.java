@@ -4,7 +4,6 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
@@ -17,7 +16,7 @@ import java.util.TreeMap;
 
 /** The top artists, tracks and shows of some periods. It counts the plays that the days show, a few months at a time. */
 public final class ListeningAnswer {
-    private static final String[] KINDS = {ObservationKind.WATCH.code()};
+
     private static final int ITEMS_AT_ONCE = 4_000;
 
     /** Reading a few days that are not needed costs less than another query. */
@@ -49,8 +48,9 @@ public final class ListeningAnswer {
     static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
         List<Period> batches = new ArrayList<>();
         long items = 0;
-        for (Row row :
-                snapshot.rows("entry_days", (Object) KINDS).stream().toList().reversed()) {
+        long from = wanted.isEmpty() ? 0 : wanted.firstKey();
+        long to = wanted.values().stream().mapToLong(Period::to).max().orElse(0);
+        for (Row row : snapshot.rows("play_days", Math.floorDiv(from, Fix.DAY) - 1, Math.floorDiv(to, Fix.DAY) + 1)) {
             Period days = Period.days(row.getInteger(0) - 1, row.getInteger(0) + 2);
             if (!overlaps(wanted, days.from(), days.to())) {
                 continue;

@@ -1,6 +1,7 @@
 -- A page of the plays of stream $2 after time $3 and ID $4, and before $5; $6: the limit; $7: the wanted media.
 -- It has the columns of items.sql, with only the values that counting needs.
-select i.id, s.kind, s.feed, i.t, i.t_end, null::uuid, null::text, left(i.title, 300),
+select i.id, 'watch', (select feed from stream where shard_key = $1 and id = $2::int),
+       i.t, i.t_end, null::uuid, null::text, left(i.title, 300),
        case when i.medium <> '"music"' then left(i.body, 300) end,
        case when i.people is not null then array[left(i.people[1], 300)] end, null::text[], null::text[],
        case when i.medium is null then (i.attributes - array['subtitles', 'title', 'titleUrl'])::text
@@ -13,5 +14,4 @@ from (select distinct on (i.t, i.id) i.t, i.id, i.t_end, i.title, i.body, i.peop
         and coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') = any ($7::text[])
       order by i.t, i.id, i.stated desc, i.payload desc
       limit $6) i
-cross join (select kind, feed from stream where shard_key = $1 and id = $2::int) s
 order by i.t, i.id
