@@ -87,6 +87,7 @@ class AnswerSubjectsIT {
                         "From: other@example.org\nTo: maja@example.org, jan@example.org"),
                 people.writeWhatsApp("Maja Holm", "Maja Holm", "Jan Jansen"));
         lake.correct(owner, new Correction.NamePlace(1357681000, 350116000, "Last Train Inn", 100));
+        lake.correct(owner, new Correction.NamePlace(125683000, 556761000, "Attic", 100));
         lake.settle(owner);
     }
 
@@ -102,6 +103,7 @@ class AnswerSubjectsIT {
             first time in Kyoto                         | 2019-04-04
             when was I last at the Last Train Inn       | 2019-04-07
             when was I last in Peru                     | NO_MATCH
+            hours at home on 25 March 2019              | 86400 s
             how often was I in Denmark                  | 2 count
             hours at the inn on 5 April 2019            | 86400 s
             days per country in April 2019              | day Denmark=15 Japan=4
@@ -111,7 +113,7 @@ class AnswerSubjectsIT {
             how many countries have I been to           | 2 count
             my longest trip                             | 4 night 2019-04-03
             how many flights did I take                 | 2 count
-            when did I fly to Japan                     | 2019-04-03
+            when did I fly to Kyoto                     | 2019-04-03
             when did I last talk to Maja                | 2019-04-06
             when did Maja last call                     | 2019-04-15
             how long did I talk to Maja                 | 360 s
@@ -216,7 +218,7 @@ class AnswerSubjectsIT {
         lake.correct(other, new Correction.HideStay(toMillis("04-05T00"), Optional.empty()));
         lake.undo(other, calls);
         lake.settle(other);
-        assertEquals("0 day", describe(lake.answer(ask(other, "days in Japan"))));
+        assertEquals("1 day", describe(lake.answer(ask(other, "days in Japan"))), "the airport remains");
         assertEquals("NO_DATA", describe(lake.answer(ask(other, "number of calls"))));
     }
 
@@ -322,6 +324,7 @@ class AnswerSubjectsIT {
     private static Path writeLocations() throws IOException {
         return exports.locations(List.of(
                 new Visit("2019-03-20T00:00", "2019-04-03T12:00", 12.5683, 55.6761),
+                new Visit("2019-04-03T22:30", "2019-04-03T23:10", 135.4382, 34.7855),
                 new Visit("2019-04-04T00:00", "2019-04-07T04:00", 135.7681, 35.0116),
                 new Visit("2019-04-07T16:00", "2019-04-10T12:00", 12.5683, 55.6761),
                 new Visit("2019-04-13T20:00", "2019-04-20T12:00", 12.5783, 55.6861)));

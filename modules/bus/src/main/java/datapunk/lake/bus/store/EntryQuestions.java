@@ -120,7 +120,7 @@ public final class EntryQuestions {
     /**
      * The latest few thousand plays of a period, as {@link Listening} counts them. Each of {@code plays} is its start,
      * its length in milliseconds or 0, and an index into {@code tracks}: artist, title, and both in a form that is the
-     * same in all services. The artist is empty unless it is music. Any further plays start {@code before}.
+     * same in all services. Only music has more than a title. Any further plays start {@code before}.
      */
     public record Plays(Owner owner, Period period, String zone) implements Question {
         @Override

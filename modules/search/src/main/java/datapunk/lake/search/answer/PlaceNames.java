@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -125,6 +126,7 @@ final class PlaceNames {
         // "Home" and "Work" are roles, which a place such as "Home Depot" does not have.
         boolean isRole = synonyms.contains("home") || synonyms.contains("work");
         return Stream.<Supplier<List<PlaceMatch>>>of(
+                        () -> synonyms.contains("home") && suffix.isEmpty() ? matchHomes(synonyms) : List.of(),
                         () -> matchAreas(name, within, true),
                         () -> selectPlaces(name::equals, within, suffix, true),
                         () -> COUNTRIES.containsKey(name) && suffix.isEmpty()
@@ -216,17 +218,36 @@ final class PlaceNames {
                         true, (site, _) -> site.locality().countryCode().equals(code)));
     }
 
-    private List<PlaceMatch> matchAbroad() {
-        JsonObject life = data.readOverview();
-        List<JsonObject> towns = CallerData.listObjects(life, "towns");
+    /** Home is a place of that name, and the home of the time whatever the user has called it. */
+    private List<PlaceMatch> matchHomes(List<String> names) {
+        Set<String> named = names.stream()
+                .flatMap(name -> places.getOrDefault(name, List.of()).stream())
+                .map(Site::placeId)
+                .collect(Collectors.toSet());
+        NavigableMap<LocalDate, String> homes = listHomes(data.readOverview(), home -> home.getString("place"));
+        var atHome = new PlaceCondition(
+                false,
+                (site, day) -> named.contains(site.placeId())
+                        || homes.floorEntry(day).getValue().equals(site.placeId()));
+        return homes.isEmpty() ? List.of() : List.of(new PlaceMatch("Home", "", "", true, atHome));
+    }
+
+    /** Returns a value for each home by its first day. The first home also covers the time before it. */
+    private static NavigableMap<LocalDate, String> listHomes(JsonObject life, Function<JsonObject, String> value) {
         NavigableMap<LocalDate, String> homes = new TreeMap<>();
         for (JsonObject home : CallerData.listObjects(life, "homes")) {
             if (home.getInteger("town") >= 0) {
-                homes.put(
-                        homes.isEmpty() ? LocalDate.MIN : LocalDate.parse(home.getString("from")),
-                        towns.get(home.getInteger("town")).getString("country"));
+                homes.put(homes.isEmpty() ? LocalDate.MIN : LocalDate.parse(home.getString("from")), value.apply(home));
             }
         }
+        return homes;
+    }
+
+    private List<PlaceMatch> matchAbroad() {
+        JsonObject life = data.readOverview();
+        List<JsonObject> towns = CallerData.listObjects(life, "towns");
+        NavigableMap<LocalDate, String> homes =
+                listHomes(life, home -> towns.get(home.getInteger("town")).getString("country"));
         var outside = new PlaceCondition(
                 true,
                 (site, day) -> !List.of("", homes.floorEntry(day).getValue())

@@ -83,7 +83,10 @@ public final class QuestionSuggester {
         for (List<String> one : List.of(
                 List.of("chat", "Who did I chat with most in #?", "Mit wem habe ich # am meisten gechattet?"),
                 List.of("call", "How long was I on the phone in #?", "Wie lange habe ich # telefoniert?"),
-                List.of(Kinds.LISTENING, "My top artists in #", "Meine Top-Künstler #"),
+                List.of(
+                        Kinds.LISTENING,
+                        "In which month of # did I listen most?",
+                        "In welchem Monat # habe ich am meisten gehört?"),
                 List.of("media", "How many photos did I take in #?", "Wie viele Fotos habe ich # gemacht?"))) {
             long time = latest[Long.numberOfTrailingZeros(Kinds.of(one.getFirst()))];
             if (time > 0) {

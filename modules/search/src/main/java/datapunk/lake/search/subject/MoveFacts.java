@@ -7,9 +7,11 @@ import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.search.subject.Fact.Label;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Reads the moves of the timeline. */
@@ -17,12 +19,15 @@ final class MoveFacts {
     /** A move leads to the next stay, and from the previous one, if the other parts of the way take no longer. */
     private static final long MAX_TRANSFER = Duration.ofHours(1).toMillis();
 
+    /** An airport serves the towns that the user reaches from it within this time. */
+    private static final long FROM_AIRPORT = Duration.ofHours(6).toMillis();
+
     private MoveFacts() {}
 
     static void read(FactScan scan) {
         HistoryConditions conditions = scan.query.conditions();
         Optional<String> mode = conditions.mode().map(RecordJson::toCode);
-        for (TimelineOutline.Move move : scan.timeline.moves) {
+        for (TimelineOutline.Move move : scan.timeline.moves.values()) {
             if (!mode.orElse(move.mode()).equals(move.mode())) {
                 continue;
             }
@@ -30,6 +35,9 @@ final class MoveFacts {
             if (conditions.direction().isPresent()) {
                 boolean isArrival = conditions.direction().get() == Direction.TO;
                 site = isArrival ? findDestination(scan, move) : findOrigin(scan, move);
+                if (move.mode().equals("plane") && scan.place.isArea()) {
+                    site = findServedTown(scan, move, site, isArrival);
+                }
                 Site other = isArrival ? findOrigin(scan, move) : findDestination(scan, move);
                 if (conditions.hasPlace()
                         && scan.place.sites().test(other, scan.timeline.findDay(move.start(), other))) {
@@ -38,6 +46,21 @@ final class MoveFacts {
             }
             offer(scan, describe(scan, move, site));
         }
+    }
+
+    /** A flight to Tokyo lands in Narita. Returns the airport unless the wanted town is reached without another flight. */
+    private static Site findServedTown(FactScan scan, TimelineOutline.Move flight, Site airport, boolean isArrival) {
+        long time = isArrival ? flight.end() : flight.start();
+        long step = (isArrival ? 1 : -1) * Duration.ofMinutes(10).toMillis();
+        LocalDate day = scan.timeline.findDay(time, airport);
+        return LongStream.iterate(time, next -> Math.abs(next - time) <= FROM_AIRPORT, next -> next + step)
+                .takeWhile(next -> !scan.timeline.isFlying(next))
+                .mapToObj(scan.timeline::locate)
+                .filter(site ->
+                        site.locality().countryCode().equals(airport.locality().countryCode())
+                                && scan.place.sites().test(site, day))
+                .findFirst()
+                .orElse(airport);
     }
 
     static Fact describe(FactScan scan, TimelineOutline.Move move, Site site) {

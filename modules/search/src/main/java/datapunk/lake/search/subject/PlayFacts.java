@@ -71,12 +71,11 @@ final class PlayFacts {
 
     private static Map<Grouping, List<Label>> label(JsonArray track) {
         String artist = track.getString(0);
-        return artist.isEmpty()
-                ? Map.of()
-                : Map.of(
-                        Grouping.ARTIST, List.of(new Label(track.getString(2), artist, "")),
-                        Grouping.TRACK,
-                                List.of(new Label(
-                                        track.getString(2) + '\0' + track.getString(3), track.getString(1), artist)));
+        var song = new Label(track.getString(2) + '\0' + track.getString(3), track.getString(1), artist);
+        return Map.of(
+                Grouping.ARTIST,
+                artist.isEmpty() ? List.of() : List.of(new Label(track.getString(2), artist, "")),
+                Grouping.TRACK,
+                track.getString(3).isEmpty() ? List.of() : List.of(song));
     }
 }

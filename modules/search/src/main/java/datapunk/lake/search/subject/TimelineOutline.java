@@ -23,7 +23,7 @@ public final class TimelineOutline {
     static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
     final NavigableMap<Long, Stay> stays = new TreeMap<>();
-    final List<Move> moves = new ArrayList<>();
+    final NavigableMap<Long, Move> moves = new TreeMap<>();
 
     /** Where each night was spent, by the day of its evening. */
     final Map<LocalDate, Site> nights = new HashMap<>();
@@ -71,7 +71,9 @@ public final class TimelineOutline {
         for (JsonArray move : CallerData.listArrays(json, "moves")) {
             Site from = sites.get(move.getInteger(2) + 1);
             Site to = sites.get(move.getInteger(3) + 1);
-            moves.add(new Move(move.getLong(0), move.getLong(1), from, to, move.getString(4), move.getDouble(5)));
+            moves.put(
+                    move.getLong(0),
+                    new Move(move.getLong(0), move.getLong(1), from, to, move.getString(4), move.getDouble(5)));
         }
         for (JsonArray night : CallerData.listArrays(json, "nights")) {
             nights.put(LocalDate.ofEpochDay(night.getLong(0) - 1), sites.get(night.getInteger(1) + 1));
@@ -121,6 +123,13 @@ public final class TimelineOutline {
                         || after.getKey() - before.getValue().end() > MAX_GAP
                 ? Site.UNKNOWN
                 : before.getValue().site().widenTo(after.getValue().site());
+    }
+
+    boolean isFlying(long time) {
+        Map.Entry<Long, Move> move = moves.lowerEntry(time);
+        return move != null
+                && time < move.getValue().end()
+                && move.getValue().mode().equals("plane");
     }
 
     private Optional<Day> findKnownDay(long time) {

@@ -27,7 +27,10 @@ final class WhereaboutsFacts {
             }
         }
         if (!scan.hasMatch()) {
-            scan.timeline.moves.forEach(move -> offer(scan, MoveFacts.describe(scan, move, move.from()), move.to()));
+            scan.timeline
+                    .moves
+                    .values()
+                    .forEach(move -> offer(scan, MoveFacts.describe(scan, move, move.from()), move.to()));
         }
     }
 

@@ -49,7 +49,8 @@ public final class PlaysAnswer {
     }
 
     private static List<String> describe(Play play) {
-        String artist = play.medium() == Medium.MUSIC ? play.artist() : "";
-        return List.of(artist, play.entry().title(), Play.fold(artist), play.titleKey());
+        return play.medium() == Medium.MUSIC
+                ? List.of(play.artist(), play.entry().title(), Play.fold(play.artist()), play.titleKey())
+                : List.of("", play.entry().title(), "", "");
     }
 }
