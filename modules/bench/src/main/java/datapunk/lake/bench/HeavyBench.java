@@ -1,5 +1,6 @@
 package datapunk.lake.bench;
 
+import datapunk.lake.bench.heavy.AnswerTimings;
 import datapunk.lake.bench.heavy.HeavyLake;
 import datapunk.lake.bench.heavy.HeavyLife;
 import datapunk.lake.bench.heavy.PersonTimings;
@@ -93,8 +94,12 @@ final class HeavyBench implements Callable<Integer> {
             lake.restartWithoutThumbnails();
             totals.mergeIn(new PersonTimings(lake.process()).measure());
         }
+        if (report.hasCalled("/api/answers/suggestions")) {
+            lake.restartWithoutThumbnails();
+            totals.mergeIn(new AnswerTimings(lake.process()).measure());
+        }
         totals.forEach(
-                total -> ServerBench.say(String.format(Locale.ROOT, "%-16s %8s", total.getKey(), total.getValue())));
+                total -> ServerBench.say(String.format(Locale.ROOT, "%-22s %8s", total.getKey(), total.getValue())));
         if (json) {
             System.out.println(JsonObject.of("share", life.share())
                     .mergeIn(report.toJson())

@@ -152,6 +152,8 @@ final class CallFixtures {
                         : DAY;
             case "date" -> life.firstDay().toString();
             case "time" -> DAY + "T12:00";
+            case "operation" -> "list";
+            case "subject" -> "visits";
             case "kind" -> "heart_rate";
             case "key" -> deviceKey;
             case "device" -> NAME;

@@ -1,0 +1,108 @@
+package datapunk.lake.bench.heavy;
+
+import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.sample.life.LifeGenerator;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Times typed questions about the last year of the life, and what looking for a question costs other searches. */
+public record AnswerTimings(LakeProcess lake) {
+    private static final int WARM_UP = 5;
+    private static final int ROUNDS = 3;
+    private static final int SEARCH_ROUNDS = 30;
+
+    /** This is longer than the shortest time to live that the cache accepts. */
+    private static final int EXPIRY_MILLIS = 1_050;
+
+    /** There are two for each subject. */
+    private static final List<String> QUESTIONS = List.of(
+            "which places did I visit most", "when was I last in Utrecht",
+            "days per country", "how many days was I in the Netherlands",
+            "how many countries did I visit", "which countries did I visit",
+            "how many trips did I take", "what was my longest trip",
+            "how far did I travel by train", "how often did I fly",
+            "who did I write to most", "how many emails did I get from Aaron Abel",
+            "how many workouts did I do", "what was my longest run",
+            "how many steps did I take", "which day had the most steps",
+            "how long did I sleep on average", "what was my longest sleep",
+            "which artist did I listen to most", "how many hours of music did I listen to",
+            "how many photos did I take", "in which month did I take the most photos");
+
+    private static final List<String> SEARCHES = List.of(
+            "hotel booking",
+            "invoice 2024",
+            "photos in Utrecht",
+            "first aid course",
+            "last minute flight",
+            "how to sleep better");
+
+    /** Returns times in milliseconds, and the questions that got no answer. The cache stays changed until a restart. */
+    public JsonObject measure() throws IOException, InterruptedException {
+        JsonObject searches = timeSearches();
+        lake.changeCache("queries", JsonObject.of("ttlSeconds", 1, "redis", false, "warming", false));
+        Map<String, List<Double>> bySubject = new TreeMap<>();
+        Set<String> missing = new TreeSet<>();
+        for (int round = -WARM_UP; round < ROUNDS; round++) {
+            for (String question : QUESTIONS) {
+                lake.pause(round < 0 ? 0 : EXPIRY_MILLIS);
+                long start = System.nanoTime();
+                JsonObject answer = lake.json(formatPath(question + " in " + LifeGenerator.LAST_YEAR), lake.key())
+                        .getJsonObject("answer");
+                double millis = (System.nanoTime() - start) / 1e6;
+                if (round >= 0 && answer == null) {
+                    missing.add(question);
+                } else if (round >= 0) {
+                    String subject = answer.getJsonObject("interpretation").getString("subject");
+                    bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(millis);
+                }
+            }
+        }
+        JsonObject result = JsonObject.of("answers_missing", List.copyOf(missing));
+        if (missing.isEmpty()) {
+            result.put(
+                    "answer_p95_ms",
+                    findPercentile(
+                            bySubject.values().stream().flatMap(List::stream).toList(), 95));
+        }
+        bySubject.forEach((subject, times) -> result.put("answer_" + subject + "_ms", findPercentile(times, 50)));
+        return result.mergeIn(searches);
+    }
+
+    /** The two forms of a search take turns to go first. */
+    private JsonObject timeSearches() throws IOException, InterruptedException {
+        List<Double> asking = new ArrayList<>();
+        List<Double> baseline = new ArrayList<>();
+        for (int round = -WARM_UP; round < SEARCH_ROUNDS; round++) {
+            for (String text : SEARCHES) {
+                for (boolean asks : List.of(round % 2 == 0, round % 2 != 0)) {
+                    double millis = 1000 * lake.seconds(formatPath(text) + "&answer=" + asks);
+                    if (round >= 0) {
+                        (asks ? asking : baseline).add(millis);
+                    }
+                }
+            }
+        }
+        return new JsonObject()
+                .put("search_p50_ms", findPercentile(asking, 50))
+                .put("search_baseline_p50_ms", findPercentile(baseline, 50))
+                .put("search_p95_ms", findPercentile(asking, 95))
+                .put("search_baseline_p95_ms", findPercentile(baseline, 95));
+    }
+
+    private static String formatPath(String text) {
+        return "/api/search?zone=Europe/Amsterdam&q=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static double findPercentile(List<Double> millis, int percent) {
+        double value = millis.stream().sorted().toList().get(Math.ceilDiv(percent * millis.size(), 100) - 1);
+        return Math.round(10 * value) / 10.0;
+    }
+}
