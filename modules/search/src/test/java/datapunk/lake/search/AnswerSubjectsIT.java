@@ -84,7 +84,7 @@ class AnswerSubjectsIT {
                 people.writeEmails(
                         "From: maja@example.org",
                         PeopleExports.FROM_USER + "To: maja@example.org",
-                        "From: other@example.org\nTo: maja@example.org, jan@example.org"),
+                        "From: Pia Lund <other@example.org>\nTo: maja@example.org, jan@example.org"),
                 people.writeWhatsApp("Maja Holm", "Maja Holm", "Jan Jansen"));
         lake.correct(owner, new Correction.NamePlace(1357681000, 350116000, "Last Train Inn", 100));
         lake.correct(owner, new Correction.NamePlace(125683000, 556761000, "Attic", 100));
@@ -120,6 +120,7 @@ class AnswerSubjectsIT {
             who did I call most                         | count Ole Berg=2 Maja Holm=1
             how many emails did I exchange with Maja    | 2 count
             how many WhatsApp messages did I send Maja  | 1 count
+            how many emails did I get from Pia Lund     | 1 count
             calls with Ole Dam in 2019                  | 0 count
             calls with Maja in 2018                     | NO_DATA
             last call with Ole                          | AMBIGUOUS Ole Berg Ole Dam

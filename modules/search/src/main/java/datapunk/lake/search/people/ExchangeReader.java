@@ -5,12 +5,18 @@ import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.Participant;
 import datapunk.lake.search.index.Participant.Role;
+import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
 
 /** Finds out with whom the user exchanged an email, a message or a call, and in which direction. For one request. */
@@ -38,11 +44,33 @@ public final class ExchangeReader {
     /** Finds the people with an ID, address, number, name or part of a name. */
     public List<Partner> find(String text) throws IOException {
         Optional<PersonId> id = PersonId.parse(text);
-        return (id.isPresent() ? roster.find(records, id.get()) : roster.findByName(text))
-                .stream()
-                        .filter(person -> !person.id().equals(PersonId.ME))
-                        .map(ExchangeReader::describe)
-                        .toList();
+        List<Person> known = id.isPresent() ? roster.find(records, id.get()) : roster.findByName(text);
+        if (known.isEmpty() && id.isEmpty()) {
+            return findSenders(text);
+        }
+        return known.stream()
+                .filter(person -> !person.id().equals(PersonId.ME))
+                .map(ExchangeReader::describe)
+                .toList();
+    }
+
+    /** Those who have only sent emails are not in the roster, and are found by their whole name. */
+    private List<Partner> findSenders(String text) throws IOException {
+        String name = PersonNames.fold(text);
+        Map<String, Partner> found = new TreeMap<>();
+        var named = new ParticipantScan<Party>(
+                one -> one.role().isSender() && PersonNames.fold(one.name()).equals(name)
+                        ? identify(one).filter(party -> !party.isUser())
+                        : Optional.empty());
+        Query query = new BooleanQuery.Builder()
+                .add(new PhraseQuery(Documents.PEOPLE, Tokens.sequence(text).toArray(String[]::new)), Occur.FILTER)
+                .add(Documents.WITH_PARTICIPANTS, Occur.FILTER)
+                .build();
+        records.forEach(
+                query,
+                document -> named.read(document)
+                        .forEach(party -> party.partners().forEach(one -> found.put(one.id(), one))));
+        return List.copyOf(found.values());
     }
 
     /** Matches the records in which the person with an ID takes part. */

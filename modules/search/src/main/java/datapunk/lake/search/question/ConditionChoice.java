@@ -73,7 +73,7 @@ record ConditionChoice(Sentence sentence, Subject subject) {
                                 && (sentence.has(Subject.VISITS) || !sentence.has(Cue.HOW_LONG, Measure.DURATION)))
                         || (isBare
                                 && (place.is(Cue.WORK, Cue.ABROAD)
-                                        || sentence.has(Subject.VISITS)
+                                        || sentence.has(Subject.VISITS, Cue.NOUN)
                                         || !sentence.has(Cue.I, Cue.MY, Cue.PAST, Cue.PRESENT)));
             case TRIPS -> isIn || isBareArea || sentence.follows(place, Cue.TO);
             case MOVES -> isIn || isBareArea || place.is(Cue.TO) || sentence.follows(place, Cue.TO, Cue.FROM);
@@ -89,7 +89,8 @@ record ConditionChoice(Sentence sentence, Subject subject) {
         if (sentence.follows(place, Cue.FROM) || (isGrouped && sentence.has(Cue.FROM))) {
             return Optional.of(Direction.FROM);
         }
-        boolean isFlight = sentence.has(Mode.PLANE) && (isGrouped || sentence.hasPlace());
+        boolean isFlight =
+                sentence.has(Mode.PLANE) && (isGrouped || (sentence.hasPlace() && !sentence.follows(place, Cue.IN)));
         boolean isArrival = isFlight
                 || sentence.follows(place, Cue.TO)
                 || place.is(Cue.TO, Cue.HOME)

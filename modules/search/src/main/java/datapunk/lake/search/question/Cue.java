@@ -35,6 +35,8 @@ public enum Cue {
     PLURAL,
     NIGHT,
     LAST_NIGHT,
+    /** A measure that names no unit, such as "time". */
+    SIZE,
     IN,
     TO,
     FROM,

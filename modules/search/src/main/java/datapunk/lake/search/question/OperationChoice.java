@@ -125,8 +125,10 @@ final class OperationChoice {
         sentence.require(
                 by.map(one -> one.isInterval() || one == Grouping.PERSON).orElse(true)
                         && (subject == Subject.TRIPS || !sentence.has(Cue.WHERE)));
+        sentence.require(subject != Subject.VISITS
+                || (sentence.hasPlace() && sentence.has(Subject.VISITS, Cue.GO, Cue.IN, Cue.TO, Cue.I, Cue.ABROAD)));
         sentence.require(
-                subject != Subject.VISITS || sentence.has(Subject.VISITS, Cue.GO, Cue.IN, Cue.TO, Cue.I, Cue.ABROAD));
+                !sentence.follows(group, Cue.FIRST, Cue.LAST) || sentence.has(Cue.I, Cue.MY, Cue.ME, Cue.WHEN));
         // "What did I do on my last trip" asks for more than its date.
         sentence.require(!sentence.has(Cue.WHAT)
                 || !sentence.has(Cue.DO, Cue.GET)
@@ -244,7 +246,9 @@ final class OperationChoice {
                 || (!isSearchable
                         && (sentence.hasPlace()
                                 || sentence.has(Cue.BY, Cue.MY, Cue.PERSON_NAME, Cue.ARTIST_NAME, Cue.TRACK_NAME)));
-        boolean isKeywords = isLimited && (measure.isPresent() || isDaily || sentence.has(Cue.PLURAL));
+        boolean isDistance =
+                sentence.select(Mode.values()).stream().anyMatch(mode -> sentence.follows(mode, Measure.DISTANCE));
+        boolean isKeywords = (isLimited || isDistance) && (measure.isPresent() || isDaily || sentence.has(Cue.PLURAL));
         sentence.require(sentence.has(Cue.HOW_MANY, Cue.HOW_MUCH, Cue.HOW_OFTEN, Cue.HOW_LONG, Cue.TOTAL)
                 || isYesOrNo
                 || isKeywords);

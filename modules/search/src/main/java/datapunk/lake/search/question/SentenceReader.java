@@ -71,6 +71,9 @@ final class SentenceReader {
             String text = join(words, start, length);
             if (name > 0) {
                 length = name;
+            } else if (length == 0 && kinds.contains(Cue.PERSON_NAME) && isGenitive(words.get(start), names)) {
+                sentence.add(typed.get(start).substring(0, typed.get(start).length() - 1), Set.of(Cue.PERSON_NAME));
+                sentence.add("s", Set.of(Cue.POSSESSIVE));
             } else if (length == 0) {
                 readCompound(words.get(start), names);
             } else if (length == phrase) {
@@ -125,13 +128,10 @@ final class SentenceReader {
             kinds.addAll(List.of(Cue.ARTIST_NAME, Cue.TRACK_NAME));
         }
         kinds.add(Cue.PLACE_NAME);
-        return asks
-                        && possible.phrases.stream()
-                                        .mapToInt(one -> one.meanings().size())
-                                        .sum()
-                                > 1
-                ? kinds
-                : List.of();
+        // "First" or "did" alone makes no question of a name.
+        boolean isOneWord =
+                possible.phrases.stream().mapToInt(one -> one.meanings().size()).sum() == 1;
+        return asks && (!isOneWord || possible.has(Cue.HOW_OFTEN, Measure.DURATION)) ? kinds : List.of();
     }
 
     /** Adds the longest name that is longer than another reading, and returns its length or 0. */
@@ -173,6 +173,14 @@ final class SentenceReader {
                                 .anyMatch(meaning -> !(meaning instanceof Cue)));
     }
 
+    private boolean isGenitive(String word, NameLookup names) {
+        return vocabulary.equals(Vocabulary.GERMAN)
+                && word.endsWith("s")
+                && possible.has(Cue.FIRST, Cue.LAST)
+                && !possible.has(Cue.I, Cue.FROM, Cue.WITH, Cue.TO)
+                && names.test(Cue.PERSON_NAME, word.substring(0, word.length() - 1)) != Fit.NONE;
+    }
+
     /** Reads a German compound, such as "Radkilometer", or a place and a word, such as "Zahnarztbesuch". */
     private void readCompound(String word, NameLookup names) {
         List<String> parts = splitCompound(word, head -> names.test(Cue.PLACE_NAME, head) != Fit.NONE);
@@ -197,7 +205,7 @@ final class SentenceReader {
                     .findFirst();
             if (isCompoundPart(tail)
                     && (known.isPresent()
-                            || (tail.matches("(besuch|aufenthalt|reise|urlaub)[en]?") && isPlace.test(head)))) {
+                            || (tail.matches("(besuch|aufenthalt|reise|urlaub|termin)[en]?") && isPlace.test(head)))) {
                 return List.of(known.orElse(head), tail);
             }
             List<String> rest = known.isPresent() ? splitCompound(tail, _ -> false) : List.of();
@@ -220,6 +228,7 @@ final class SentenceReader {
                                         Cue.HOW_LONG,
                                         Cue.HEAR,
                                         Cue.VEHICLE,
+                                        Cue.NOUN,
                                         Cue.WORK,
                                         Cue.ABROAD)
                                 .contains(meaning));

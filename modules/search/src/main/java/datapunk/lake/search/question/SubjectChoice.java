@@ -50,13 +50,17 @@ final class SubjectChoice {
         sentence.require(!sentence.has(Cue.TRAVEL, Cue.VEHICLE, Cue.RIDE)
                 || Set.of(Subject.VISITS, Subject.TRIPS, Subject.MOVES, Subject.WORKOUTS)
                         .contains(subject));
+        if (subject == Subject.TRIPS
+                && sentence.select(Measure.DURATION).stream().allMatch(word -> word.is(Cue.SIZE))) {
+            sentence.replace(Measure.DURATION, Measure.NIGHTS);
+        }
         return subject;
     }
 
     private static Subject infer(Sentence sentence) {
         boolean hasLocation = sentence.hasPlace() || sentence.has(Grouping.PLACE, Grouping.TOWN, Grouping.COUNTRY);
         if (sentence.has(Measure.DISTANCE)) {
-            sentence.require(!sentence.has(Cue.VEHICLE, Cue.LONGEST)
+            sentence.require(!sentence.has(Cue.VEHICLE, Cue.LONGEST, Cue.FROM, Cue.TO)
                     && (sentence.has(Cue.TRAVEL, Cue.I) || sentence.hasPeriod()));
             return Subject.MOVES;
         }
@@ -100,7 +104,11 @@ final class SubjectChoice {
             sentence.replace(Mode.CYCLE, Sport.RIDE);
             sentence.replace(Mode.WALK, Sport.WALK);
         }
-        // A train trip is a move, and a trip to the gym is a visit.
+        // A train trip is a move. A trip to the gym is a visit, and so is training there, which few people record.
+        boolean hasVenue = sentence.select(Cue.PLACE_NAME).stream().anyMatch(place -> !place.is(Cue.AREA));
+        if (hasVenue && !sentence.has(Sport.values()) && !sentence.has(Cue.NOUN)) {
+            sentence.replace(Subject.WORKOUTS, Subject.VISITS);
+        }
         for (Phrase trip : sentence.select(Subject.TRIPS)) {
             boolean isMove = sentence.follows(trip, Mode.values())
                     || (!sentence.follows(trip, Cue.IN)
@@ -108,8 +116,7 @@ final class SubjectChoice {
                                     .anyMatch(mode -> sentence.follows(mode, Cue.BY, Cue.WITH)));
             if (trip.is(Cue.NOUN) && isMove) {
                 trip.meanings().remove(Subject.TRIPS);
-            } else if (trip.is(Cue.NOUN)
-                    && sentence.select(Cue.PLACE_NAME).stream().anyMatch(place -> !place.is(Cue.AREA))) {
+            } else if (trip.is(Cue.NOUN) && hasVenue) {
                 sentence.replace(Subject.TRIPS, Subject.VISITS);
             }
         }
