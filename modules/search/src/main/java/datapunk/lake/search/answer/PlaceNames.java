@@ -2,12 +2,10 @@ package datapunk.lake.search.answer;
 
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.search.index.AreaNames;
-import datapunk.lake.search.index.DerivedRecords;
 import datapunk.lake.search.index.DerivedRecords.Derived;
 import datapunk.lake.search.index.Documents;
-import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.PlaceDirectory;
 import datapunk.lake.search.question.Vocabulary;
 import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.PlaceCondition;
@@ -16,7 +14,6 @@ import datapunk.lake.search.text.Tokens;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,33 +49,30 @@ final class PlaceNames {
 
     private final CallerData data;
     private final Map<Locality, Set<String>> areaNames = new HashMap<>();
-    private final Map<String, Set<Locality>> areas = new HashMap<>();
-    private final Map<String, List<Site>> places = new TreeMap<>();
+    private final Map<String, Set<Locality>> areas;
+    private final Map<String, List<Derived>> places;
 
     /** One meaning of a name. It is exact if the whole name was given. */
     record PlaceMatch(String name, String id, String detail, boolean isExact, PlaceCondition condition) {}
 
     PlaceNames(CallerData data) throws IOException {
         this.data = data;
-        IndexSnapshot snapshot = data.openIndex().snapshot();
-        for (Derived place : snapshot.derived()) {
-            if (place.item().kind() == ObservationKind.PLACE) {
-                String name = place.item().texts().title();
-                places.computeIfAbsent(Tokens.normalise(name), _ -> new ArrayList<>())
-                        .add(new Site(place.placeId(), name, Site.locate(place.lon(), place.lat())));
-            }
-        }
-        snapshot.track().stream()
-                .mapToLong(at -> DerivedRecords.cell(at.lon(), at.lat()))
-                .distinct()
-                .forEach(this::addArea);
+        PlaceDirectory directory = data.openIndex().snapshot().directory();
+        places = directory.places();
+        areas = new HashMap<>(directory.areas());
     }
 
-    private void addArea(long cell) {
-        Locality locality = Gazetteer.load().localityOfCell(cell);
-        listNames(locality)
-                .forEach(name ->
-                        areas.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(locality));
+    /** Adds an area that is known only from the positions of photos. */
+    private void addPhotoArea(String name) throws IOException {
+        data.openIndex()
+                .forEach(
+                        new TermQuery(new Term(Documents.AREAS, name)),
+                        photo -> areas.computeIfAbsent(name, _ -> new LinkedHashSet<>())
+                                .add(Gazetteer.load().localityOfCell(photo.cell())));
+    }
+
+    private static Site locate(Derived place) {
+        return new Site(place.placeId(), place.item().texts().title(), Site.locate(place.lon(), place.lat()));
     }
 
     private Set<String> listNames(Locality locality) {
@@ -96,6 +90,7 @@ final class PlaceNames {
                 .flatMap(List::stream)
                 .filter(site -> site.placeId().equals(id))
                 .limit(1)
+                .map(PlaceNames::locate)
                 .map(site -> matchPlaces(List.of(site), "", true))
                 .toList();
     }
@@ -117,7 +112,7 @@ final class PlaceNames {
     /** The first rule that finds anything decides: an area, a whole name, part of a name, and then a synonym. */
     private List<PlaceMatch> find(String name, Predicate<Locality> within, String suffix) throws IOException {
         if (!areas.containsKey(name)) {
-            data.openIndex().forEach(new TermQuery(new Term(Documents.AREAS, name)), photo -> addArea(photo.cell()));
+            addPhotoArea(name);
         }
         List<String> synonyms = SYNONYMS.stream()
                 .filter(words -> words.contains(name))
@@ -128,26 +123,26 @@ final class PlaceNames {
         return Stream.<Supplier<List<PlaceMatch>>>of(
                         () -> synonyms.contains("home") && suffix.isEmpty() ? matchHomes(synonyms) : List.of(),
                         () -> matchAreas(name, within, true),
-                        () -> selectPlaces(name::equals, within, suffix, true),
+                        () -> selectPlaces(Stream.of(name), within, suffix, true),
                         () -> COUNTRIES.containsKey(name) && suffix.isEmpty()
                                 ? List.of(matchCountry(COUNTRIES.get(name)))
                                 : List.of(),
-                        () -> selectPlaces(synonyms::contains, within, suffix, true),
+                        () -> selectPlaces(synonyms.stream(), within, suffix, true),
                         () -> areas.keySet().stream()
                                 .filter(area -> synonyms.isEmpty() && area.startsWith(name + " "))
                                 .sorted()
                                 .flatMap(area -> matchAreas(area, within, false).stream())
                                 .toList(),
-                        () -> selectPlaces(place -> !isRole && hasWords(place, name), within, suffix, false),
-                        () -> selectPlaces(
-                                place -> !isRole && synonyms.stream().anyMatch(word -> hasWords(place, word)),
-                                within,
-                                suffix,
-                                false))
+                        () -> selectPlaces(listContaining(isRole ? List.of() : List.of(name)), within, suffix, false),
+                        () -> selectPlaces(listContaining(isRole ? List.of() : synonyms), within, suffix, false))
                 .map(Supplier::get)
                 .filter(found -> !name.isEmpty() && !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    private Stream<String> listContaining(List<String> parts) {
+        return parts.stream().flatMap(part -> places.keySet().stream().filter(place -> hasWords(place, part)));
     }
 
     /** The label of an unnamed place is no name: one such place is not the whole district. */
@@ -159,10 +154,11 @@ final class PlaceNames {
 
     /** Places of the same name count together. */
     private List<PlaceMatch> selectPlaces(
-            Predicate<String> names, Predicate<Locality> within, String suffix, boolean isExact) {
-        return places.entrySet().stream()
-                .filter(named -> names.test(named.getKey()))
-                .map(named -> named.getValue().stream()
+            Stream<String> names, Predicate<Locality> within, String suffix, boolean isExact) {
+        return names.distinct()
+                .sorted()
+                .map(name -> places.getOrDefault(name, List.of()).stream()
+                        .map(PlaceNames::locate)
                         .filter(site -> within.test(site.locality()))
                         .toList())
                 .filter(sites -> !sites.isEmpty())
@@ -222,7 +218,7 @@ final class PlaceNames {
     private List<PlaceMatch> matchHomes(List<String> names) {
         Set<String> named = names.stream()
                 .flatMap(name -> places.getOrDefault(name, List.of()).stream())
-                .map(Site::placeId)
+                .map(Derived::placeId)
                 .collect(Collectors.toSet());
         NavigableMap<LocalDate, String> homes = listHomes(data.readOverview(), home -> home.getString("place"));
         var atHome = new PlaceCondition(

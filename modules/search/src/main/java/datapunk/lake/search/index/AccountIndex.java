@@ -105,6 +105,10 @@ public final class AccountIndex {
         return derived.track();
     }
 
+    PlaceDirectory directory() {
+        return derived.directory();
+    }
+
     private Head head(View view) {
         Watermark watermark = view.commit().watermark();
         Head head = feed.head(watermark);

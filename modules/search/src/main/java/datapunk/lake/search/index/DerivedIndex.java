@@ -23,6 +23,7 @@ final class DerivedIndex {
     private @Nullable Head loadedAt;
     private @Nullable Contents contents;
     private @Nullable List<Presence> track;
+    private @Nullable PlaceDirectory directory;
 
     /** The documents are in the order of the records. The reader needs no closing. */
     record Contents(List<Derived> records, IndexReader reader) {}
@@ -49,6 +50,7 @@ final class DerivedIndex {
         }
         loadedAt = head;
         track = null;
+        directory = null;
         return contents;
     }
 
@@ -58,6 +60,14 @@ final class DerivedIndex {
             track = feed.track();
         }
         return track;
+    }
+
+    /** The names of places and areas, as of the last {@link #at}. */
+    synchronized PlaceDirectory directory() {
+        if (directory == null) {
+            directory = PlaceDirectory.build(contents == null ? List.of() : contents.records(), track());
+        }
+        return directory;
     }
 
     private static IndexReader index(List<Derived> records) throws IOException {

@@ -85,6 +85,11 @@ public final class IndexSnapshot implements Closeable {
         return account.track();
     }
 
+    /** The names of places and areas. */
+    public PlaceDirectory directory() {
+        return account.directory();
+    }
+
     /** The files of chats, as the database has them now. */
     public FeedApi.ChatFiles listChatFiles() {
         return account.feed().listChatFiles();
