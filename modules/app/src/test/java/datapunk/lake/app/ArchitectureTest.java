@@ -55,7 +55,7 @@ class ArchitectureTest {
             Map.entry("monitor", Set.of("pg", "bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("embedding", Set.of()),
-            Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
+            Map.entry("search", Set.of("embedding", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("indexes", Set.of("pg", "bus", "model")),
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),

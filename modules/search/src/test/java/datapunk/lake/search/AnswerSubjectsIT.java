@@ -38,6 +38,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -133,7 +134,7 @@ class AnswerSubjectsIT {
             steps per day in April 2019                 | 2000.0 count
             steps on 3 April 2019                       | NO_DATA
             how long did I sleep on 2 April 2019        | 25200 s
-            my top artists                              | count The Who=4500 Nina Simone=1
+            my top artists                              | count The Who=450 Nina Simone=1
             when did I first listen to The Who          | 2019-01-01
             when did I last listen to Nina              | 2019-04-05
             how often did I play Sinnerman              | 1 count
@@ -156,7 +157,7 @@ class AnswerSubjectsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"last call with Maja", "my longest run", "my last photo"})
+    @ValueSource(strings = {"last call with Maja", "my longest run", "my last photo", "my last song"})
     void citesSearchResults(String question) {
         String id = lake.answer(ask(owner, question))
                 .answer()
@@ -195,6 +196,36 @@ class AnswerSubjectsIT {
                 .orElseThrow()
                 .toString()
                 .matches(".*(Kyoto|Inn).*"));
+    }
+
+    /** The account data repeats one play at its time, and an offline one at the time of its upload. */
+    @Test
+    void countsAPlayOnceAsTheTopListsDo() throws Exception {
+        Owner other = lake.newAccount();
+        JsonObject offline = play(toMillis("04-09T10"), "Nina Simone", "Lilac Wine", 60_000)
+                .put("offline", true)
+                .put("offline_timestamp", toMillis("04-07T10"));
+        var account = new JsonArray();
+        Map.of("05", "Sinnerman", "09", "Lilac Wine", "12", "Sinnerman")
+                .forEach((day, title) -> account.add(JsonObject.of(
+                        "endTime",
+                        "2019-04-" + day + " 10:00",
+                        "artistName",
+                        "Nina Simone",
+                        "trackName",
+                        title,
+                        "msPlayed",
+                        60_000)));
+        lake.load(
+                other,
+                exports.write("StreamingHistory_music_0.json", account.encode()),
+                exports.write(
+                        "Streaming_History_Audio_2019.json",
+                        JsonArray.of(play(toMillis("04-05T10"), "Nina Simone", "Sinnerman", 60_000), offline)
+                                .encode()));
+        lake.settle(other);
+        assertEquals("count Sinnerman=2 Lilac Wine=1", describe(lake.answer(ask(other, "top songs"))));
+        assertEquals("2019-04-07", describe(lake.answer(ask(other, "when did I last play Lilac Wine"))));
     }
 
     @Test
@@ -371,8 +402,8 @@ class AnswerSubjectsIT {
     /** More plays than are read at once. The last one was skipped. */
     private static Path writePlays() throws IOException {
         var plays = new JsonArray();
-        for (long i = 0; i < 4_500; i++) {
-            plays.add(play(toMillis("01-01T10") + (i * 900_000), "The Who", "Baba", 200_000));
+        for (long i = 0; i < 450; i++) {
+            plays.add(play(toMillis("01-01T10") + (i * 18_000_000), "The Who", "Baba", 200_000));
         }
         plays.add(play(toMillis("04-05T10"), "Nina Simone", "Sinnerman", 600_000))
                 .add(play(toMillis("04-18T10"), "Nina Simone", "Sinnerman", 5_000));

@@ -47,6 +47,11 @@ public final class CachedJsonReader {
         }
     }
 
+    /** Throws the fault {@link RequestScope#CANCELLED} if the request has ended. */
+    public void requireOpen() {
+        request.requireOpen();
+    }
+
     private UnreadBody load(Question question) {
         RequestScope scope = request.openChild();
         Answer answer = bus.ask(CacheApi.ANSWER, new AskSince(question, generation), scope)

@@ -118,11 +118,10 @@ public final class EntryQuestions {
     }
 
     /**
-     * The latest few thousand plays of a period, as {@link Listening} counts them. Each of {@code plays} is its start,
-     * its length in milliseconds or 0, and an index into {@code tracks}: artist, title, and both in a form that is the
-     * same in all services. Only music has more than a title. Any further plays start {@code before}.
+     * The IDs of the records of audio, in and around a period, that {@link Listening} leaves out as {@code copies} with a
+     * wrong time. Only Spotify's account data and records with an ambiguous time zone can be among them.
      */
-    public record Plays(Owner owner, Period period, String zone) implements Question {
+    public record PlayCopies(Owner owner, Period period, String zone) implements Question {
         @Override
         public Scope scope() {
             return Scope.of(Period.ALWAYS, Set.of(ObservationKind.WATCH));
@@ -130,7 +129,7 @@ public final class EntryQuestions {
 
         @Override
         public String words() {
-            return "plays, " + period.words();
+            return "copies of plays, " + period.words();
         }
     }
 

@@ -76,9 +76,11 @@ final class Aggregation {
     void add(Fact fact) {
         if (fact.isDated()) {
             dated++;
-            kept.add(fact);
-            if (kept.size() > Math.max(SHOWN, offset + limit)) {
+            if (kept.size() < Math.max(SHOWN, offset + limit)) {
+                kept.add(fact);
+            } else if (order.compare(fact, kept.element()) < 0) {
                 kept.remove();
+                kept.add(fact);
             }
         }
         if (Double.isNaN(fact.measure(measure))) {

@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
 
 /** Answers the questions of one request. Calls block. */
 public final class AnswerEngine {
+    private static final int MAX_CANDIDATES = 10;
+    private static final Set<Subject> INDEXED = Set.of(Subject.CONTACT, Subject.PLAYS, Subject.PHOTOS);
+
     private final CallerData data;
     private final NameResolver names;
 
@@ -75,10 +78,7 @@ public final class AnswerEngine {
         QueryValidator.require(
                 offset <= Aggregation.MAX_OFFSET, "`offset` must be at most 50,000. Choose a shorter period.");
         HistoryConditions conditions = query.conditions();
-        boolean needsIndex = query.subject() == Subject.CONTACT
-                || query.subject() == Subject.PHOTOS
-                || !(conditions.artist() + conditions.track()).isEmpty();
-        if (needsIndex && !data.openIndex().snapshot().isCurrent()) {
+        if (INDEXED.contains(query.subject()) && !data.openIndex().snapshot().isCurrent()) {
             return decline(Reason.INDEXING, query);
         }
         List<AnswersApi.Candidate> candidates = resolveNames(query);
@@ -96,7 +96,7 @@ public final class AnswerEngine {
             QueryValidator.checkPlace(query, place);
         }
         if (candidates.size() > 1) {
-            var some = candidates.stream().limit(NameResolver.MAX_CANDIDATES).toList();
+            var some = candidates.stream().limit(MAX_CANDIDATES).toList();
             return new Outcome(Optional.empty(), Optional.of(new Unanswered(Reason.AMBIGUOUS, query, some)));
         }
         return compute(candidates.getFirst().interpretation(), place, offset, limit);

@@ -1,30 +1,30 @@
 package datapunk.lake.search.answer;
 
-import datapunk.lake.bus.store.feed.FeedItem;
-import datapunk.lake.model.Texts;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.IndexedPlay;
 import datapunk.lake.search.people.ExchangeReader;
 import datapunk.lake.search.question.Cue;
 import datapunk.lake.search.question.NameLookup;
 import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.text.Tokens;
+import datapunk.lake.timeline.entry.Play;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.FieldExistsQuery;
 import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
 import org.jspecify.annotations.Nullable;
 
 /** Finds places, people, artists and tracks by name, among the data that one caller may read. */
 final class NameResolver implements NameLookup {
-    /** The most candidates for a name. */
-    static final int MAX_CANDIDATES = 10;
 
     private final CallerData data;
     private @Nullable PlaceNames places;
@@ -76,29 +76,20 @@ final class NameResolver implements NameLookup {
     List<String> findMusic(String text, boolean isTrack) throws IOException {
         String field = isTrack ? Documents.WORDS : Documents.PEOPLE;
         String wanted = Tokens.normalise(text);
-        var query = new BooleanQuery.Builder().add(matchPhrase(field, text), Occur.FILTER);
-        List<String> partial = new ArrayList<>();
-        // The index has no list of names, so each play that is found excludes the others of its name.
-        for (int i = 0; i < MAX_CANDIDATES; i++) {
-            Optional<Texts> play = data.openIndex().findPlay(query.build()).map(FeedItem::texts);
-            if (play.isEmpty()) {
-                break;
-            }
-            String name = isTrack
-                    ? play.get().title()
-                    : play.get().people().getFirst().replaceFirst(" - Topic$", "");
-            if (Tokens.normalise(name).equals(wanted)) {
-                return List.of(name);
-            }
-            if (!isTrack && Collections.indexOfSubList(Tokens.sequence(name), Tokens.sequence(text)) >= 0) {
-                partial.add(name);
-            }
-            query.add(matchPhrase(field, name), Occur.MUST_NOT);
-        }
-        return partial.stream().sorted().toList();
-    }
-
-    private static Query matchPhrase(String field, String text) {
-        return new PhraseQuery(field, Tokens.sequence(text).toArray(String[]::new));
+        Query query = new BooleanQuery.Builder()
+                .add(new PhraseQuery(field, Tokens.sequence(text).toArray(String[]::new)), Occur.FILTER)
+                .add(new FieldExistsQuery(IndexedPlay.FIELD), Occur.FILTER)
+                .build();
+        Set<String> spellings = new HashSet<>();
+        data.openIndex().forEach(query, document -> {
+            Play play = document.play().toPlay(document.key().id(), 0, 0);
+            spellings.add(isTrack ? play.entry().title() : play.artist());
+        });
+        Map<String, String> names = new TreeMap<>();
+        spellings.stream().sorted().forEach(name -> names.putIfAbsent(Tokens.normalise(name), name));
+        boolean isWhole = isTrack || names.containsKey(wanted);
+        names.keySet()
+                .removeIf(name -> isWhole ? !name.equals(wanted) : !(" " + name + " ").contains(" " + wanted + " "));
+        return List.copyOf(names.values());
     }
 }

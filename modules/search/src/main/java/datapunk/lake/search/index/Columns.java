@@ -34,7 +34,7 @@ public final class Columns {
     private static final String CELL = "cell";
     private static final String TEXT = "text";
     private static final String KEY = "key";
-    private static final String SECONDS = "seconds";
+    private static final String MILLIS = "millis";
     private static final Set<String> UNANSWERED_TYPES = Set.of("missed", "rejected", "blocked", "voicemail");
     private static final List<Language> LANGUAGES = List.of(Language.values());
     private static final int KIND_MASK = 63;
@@ -46,8 +46,9 @@ public final class Columns {
     private final NumericDocValues cells;
     private final NumericDocValues versions;
     private final NumericDocValues texts;
-    private final NumericDocValues seconds;
+    private final NumericDocValues millis;
     private final BinaryDocValues keys;
+    private final BinaryDocValues plays;
     private final LeafReader segment;
     private @Nullable SortedSetDocValues participants;
     private int doc = -1;
@@ -61,8 +62,9 @@ public final class Columns {
         cells = DocValues.getNumeric(segment, CELL);
         versions = DocValues.getNumeric(segment, VERSION);
         texts = DocValues.getNumeric(segment, TEXT);
-        seconds = DocValues.getNumeric(segment, SECONDS);
+        millis = DocValues.getNumeric(segment, MILLIS);
         keys = DocValues.getBinary(segment, KEY);
+        plays = DocValues.getBinary(segment, IndexedPlay.FIELD);
     }
 
     static void add(List<IndexableField> fields, FeedItem item, Language language, long textHash) {
@@ -74,11 +76,11 @@ public final class Columns {
         fields.add(new NumericDocValuesField(CELL, item.cell()));
         fields.add(new NumericDocValuesField(VERSION, item.version()));
         fields.add(new NumericDocValuesField(TEXT, textHash));
-        if (item.kind() == ObservationKind.CALL) {
+        if (item.kind() == ObservationKind.CALL || item.isAudio()) {
             Map<String, String> call = item.tags().envelope();
             boolean isUnanswered = UNANSWERED_TYPES.contains(call.getOrDefault("call", ""));
             fields.add(new NumericDocValuesField(
-                    SECONDS, isUnanswered ? UNANSWERED : Long.parseLong(call.getOrDefault("seconds", "0"))));
+                    MILLIS, isUnanswered ? UNANSWERED : Long.parseLong(call.getOrDefault("millis", "0"))));
         }
         ByteBuffer bytes = ByteBuffer.allocate(24)
                 .putInt(key.stream())
@@ -105,7 +107,7 @@ public final class Columns {
         return LANGUAGES.get(docFlags >> LANGUAGE_SHIFT);
     }
 
-    /** Its time in UTC milliseconds, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */
+    /** Its time in UTC millimillis, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */
     public long time(long offset) throws IOException {
         long time = value(times);
         return isWallClock() && time != FeedItem.NO_TIME ? time - offset : time;
@@ -131,9 +133,15 @@ public final class Columns {
         return value(texts);
     }
 
-    /** The length of a call: {@link #UNANSWERED}, or 0 if it is unknown or the record is no call. */
-    public long seconds() throws IOException {
-        return seconds.advanceExact(doc) ? seconds.longValue() : 0;
+    /** The length of a call or a play of audio: {@link #UNANSWERED}, or 0 if it is unknown. */
+    public long millis() throws IOException {
+        return millis.advanceExact(doc) ? millis.longValue() : 0;
+    }
+
+    /** What was played, for a document that {@link IndexedPlay#matchPeriod} finds. */
+    public IndexedPlay play() throws IOException {
+        plays.advanceExact(doc);
+        return IndexedPlay.decode(plays.binaryValue());
     }
 
     /** The key of its record. */

@@ -67,7 +67,7 @@ public final class Documents {
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "8 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "9 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
 
@@ -156,6 +156,9 @@ public final class Documents {
             fields.add(subject);
         }
         addTags(fields, item.tags());
+        if (item.isAudio()) {
+            IndexedPlay.add(fields, item);
+        }
         for (Participant participant : ParticipantReader.read(item)) {
             fields.add(new StringField(ALIASES, participant.alias().text(), Field.Store.NO));
             fields.add(new SortedSetDocValuesField(Columns.PARTICIPANTS, participant.encode()));

@@ -1,8 +1,5 @@
 package datapunk.lake.search.query;
 
-import datapunk.lake.bus.search.SearchHit;
-import datapunk.lake.bus.search.SearchRequest;
-import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.IndexSnapshot;
@@ -10,9 +7,6 @@ import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.VisibleRecords;
 import java.io.IOException;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.lucene.search.Query;
@@ -57,16 +51,6 @@ public final class CallerRecords implements VisibleRecords {
     @Override
     public boolean hasCard(UUID card) {
         return hasContacts() && (readable.hasChats() || !readable.files().contains(card));
-    }
-
-    /** Loads the latest readable play of audio that matches. */
-    public Optional<FeedItem> findPlay(Query query) throws IOException {
-        var audio = new Matcher(snapshot(), visible.filter().andKinds(Kinds.of(Kinds.LISTENING)));
-        List<Candidate> latest =
-                audio.top(query, SearchRequest.Sort.NEWEST, 1, null, SearchHit.Match.FILTER, _ -> true);
-        List<FeedItem> found = new ArrayList<>();
-        snapshot().load(latest.stream().map(Candidate::doc).toList(), true, (_, item) -> found.add(item));
-        return found.stream().findFirst();
     }
 
     @Override

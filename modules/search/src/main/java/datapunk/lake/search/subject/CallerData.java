@@ -60,6 +60,7 @@ public final class CallerData implements Closeable {
 
     /** Returns the indexed records that the asker may read. */
     public CallerRecords openIndex() throws IOException {
+        reader.requireOpen();
         if (records == null) {
             snapshot = index.forSearch();
             records = new CallerRecords(snapshot, asker.allowed(), asker.zone());

@@ -62,7 +62,7 @@ final class ContactFacts {
         IndexedMoment moment =
                 IndexedMoment.read(scan, document, _ -> Locality.UNKNOWN).orElseThrow();
         // Somebody whose call was missed has called, but has not talked to the user.
-        boolean isMissed = document.seconds() == Columns.UNANSWERED
+        boolean isMissed = document.millis() == Columns.UNANSWERED
                 && (conditions.direction().isEmpty() || scan.hasMeasure(Measure.DURATION));
         if (isMissed
                 || conditions

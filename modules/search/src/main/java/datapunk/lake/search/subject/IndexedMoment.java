@@ -47,15 +47,15 @@ record IndexedMoment(LocalDate day, long time, Site site) {
     }
 
     Fact describe(Columns document, String name, Map<Grouping, List<Label>> labels) throws IOException {
-        long seconds = Math.max(0, document.seconds());
+        long millis = Math.max(0, document.millis());
         return new Fact(
                 day,
                 time,
-                time + (1000 * seconds),
+                time + millis,
                 site,
                 name,
                 Optional.of(new ItemId(time, document.key().id())),
-                seconds > 0 ? Map.of(Measure.DURATION, (double) seconds) : Map.of(),
+                millis > 0 ? Map.of(Measure.DURATION, millis / 1000.0) : Map.of(),
                 labels);
     }
 }

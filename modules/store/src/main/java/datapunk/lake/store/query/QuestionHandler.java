@@ -16,7 +16,6 @@ import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
 import datapunk.lake.store.query.entry.ListeningAnswer;
-import datapunk.lake.store.query.entry.PlaysAnswer;
 import datapunk.lake.store.query.entry.WorkoutAnswer;
 import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.gallery.GalleryAnswers;
@@ -52,7 +51,7 @@ public final class QuestionHandler {
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
             entry(EntryQuestions.ViewingProfiles.class, (snapshot, _) -> BackgroundItems.listProfiles(snapshot)),
             entry(EntryQuestions.Listening.class, ListeningAnswer::of),
-            entry(EntryQuestions.Plays.class, PlaysAnswer::write),
+            entry(EntryQuestions.PlayCopies.class, ListeningAnswer::listCopies),
             entry(GalleryQuestions.Page.class, GalleryAnswers::page),
             entry(GalleryQuestions.Days.class, GalleryAnswers::days),
             entry(GalleryQuestions.Albums.class, GalleryAnswers::albums),

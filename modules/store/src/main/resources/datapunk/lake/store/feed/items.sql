@@ -37,9 +37,12 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
                  where value is not null and lower(key) in (
                      'service', 'direction', 'system', 'sender', 'senderaddress', 'addresses', 'from', 'in-reply-to',
                      'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call'))
-           || case when s.kind = 'call' and i.t_end > i.start
-                   then array['seconds:' || extract(epoch from i.t_end - i.start)::bigint] end
+            when %2$s and s.kind = 'watch' then
+           array[concat('medium:', coalesce(i.attributes ->> 'medium', i.attributes ->> 'header')),
+                 concat('timealternatives:', i.attributes ->> 'timeAlternatives')]
        end
+       || case when %2$s and s.kind in ('call', 'watch') and i.t_end > i.start and isfinite(i.t_end)
+               then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

@@ -18,8 +18,20 @@ public record Play(Entry entry, Medium medium, String artist) {
     private static final Pattern SUFFIX = Pattern.compile("(?: - (?:\\d{4} )?(?:digital )?remaster.*"
             + "| [(\\[](?:(?:\\d{4} )?remaster|feat\\.|episode \\d|folge \\d)[^(\\[]*[)\\]])$");
 
+    /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
+    private static final long MIN_MILLIS = 30_000;
+
+    /** The sources that have the length of every play, so that one without an end lasted 0 ms. */
+    private static final String WITH_LENGTHS = "spotify";
+
     public Play {
         artist = artist.endsWith(TOPIC) ? artist.substring(0, artist.length() - TOPIC.length()) : artist;
+    }
+
+    /** Whether it was too short to count. */
+    public boolean isSkipped() {
+        return entry.length() < MIN_MILLIS
+                && (entry.length() > 0 || entry.source().startsWith(WITH_LENGTHS));
     }
 
     /** The title in a form that is the same in all services. */

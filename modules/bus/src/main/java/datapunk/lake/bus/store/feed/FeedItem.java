@@ -37,8 +37,8 @@ public record FeedItem(
     /**
      * The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled.
      *
-     * @param envelope the attributes that say who sent a message and how, by their names in lower case, and
-     *     the {@code seconds} of a call
+     * @param envelope the attributes that say who sent a message and how, or what was played, by their names in lower
+     *     case; and the length of a call or play as {@code millis}
      */
     public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled, Map<String, String> envelope) {
         /** No labels and no attachment. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The top artists, tracks and shows of some periods. It counts the plays that the days show, a few months at a time. */
@@ -44,8 +45,27 @@ public final class ListeningAnswer {
         }
     }
 
+    /** The records that are left out before plays are matched. */
+    public static Answer listCopies(LakeSnapshot snapshot, EntryQuestions.PlayCopies question) {
+        List<String> ids = new ArrayList<>();
+        for (Period batch :
+                batches(snapshot, new TreeMap<>(Map.of(question.period().from(), question.period())))) {
+            try (var budget = new EntryMemory()) {
+                List<Told> all = Things.readAudio(snapshot, batch, ZoneId.of(question.zone()), budget);
+                Set<Told> kept = Set.copyOf(Things.removeCopies(snapshot, new ArrayList<>(all)));
+                all.stream()
+                        .filter(told -> !kept.contains(told))
+                        .forEach(told -> ids.add(told.storedId().text()));
+            }
+        }
+        return JsonAnswer.of(snapshot, out -> {
+            out.writeFieldName("copies");
+            out.writeArray(ids.toArray(String[]::new), 0, ids.size());
+        });
+    }
+
     /** Disjoint periods that cover the wanted days with plays. A day more on each side covers wall-clock times. */
-    static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
+    private static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
         List<Period> batches = new ArrayList<>();
         long items = 0;
         long from = wanted.isEmpty() ? 0 : wanted.firstKey();

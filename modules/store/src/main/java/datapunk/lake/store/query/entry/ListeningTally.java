@@ -15,17 +15,12 @@ import java.util.TreeSet;
 
 /** Counts plays by artist, track and show. */
 final class ListeningTally {
-    /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
-    private static final long MIN_MILLIS = 30_000;
 
     /** So many rows leave room for the plays that are being read, with the default heap. */
     private static final int MAX_ROWS = 200_000;
 
     /** Bytes of a row beside its texts. */
     private static final int ROW_BYTES = 200;
-
-    /** The sources that have the length of every play, so that one without an end lasted 0 ms. */
-    private static final String WITH_LENGTHS = "spotify";
 
     private static final Comparator<Count> MOST_FIRST = Comparator.<Count>comparingLong(count -> -count.plays)
             .thenComparingLong(count -> -count.millis)
@@ -73,7 +68,7 @@ final class ListeningTally {
         Told best = records.getFirst();
         Play play = best.play().orElseThrow();
         long length = best.entry().end() - best.entry().start();
-        if (isSkipped(best)) {
+        if (play.isSkipped()) {
             skipped++;
             return;
         }
@@ -86,11 +81,6 @@ final class ListeningTally {
         } else {
             count(shows, Play.fold(best.details().text()), best.details().text(), "", length);
         }
-    }
-
-    static boolean isSkipped(Told play) {
-        long length = play.entry().end() - play.entry().start();
-        return length < MIN_MILLIS && (length > 0 || play.entry().source().startsWith(WITH_LENGTHS));
     }
 
     /** Returns the name as it was first written. Plays without a name are only in the totals. */

@@ -74,19 +74,28 @@ final class Things {
 
     /** The plays of audio that start in a period, in no order, each with its most exact record first. */
     static List<List<Told>> audio(LakeSnapshot snapshot, Period period, ZoneId zone, EntryMemory budget) {
+        return matchPlays(removeCopies(snapshot, readAudio(snapshot, period, zone, budget)))
+                .filter(play -> period.contains(play.getFirst().entry().start()))
+                .toList();
+    }
+
+    static List<Told> readAudio(LakeSnapshot snapshot, Period period, ZoneId zone, EntryMemory budget) {
         List<Told> all = new ArrayList<>();
         AudioScan.read(snapshot, widened(period), row -> {
             Told told = Told.of(row).convertedFrom(zone);
             budget.add(told.length());
             all.add(told);
         });
+        return all;
+    }
+
+    /** Removes the records of audio that repeat another at a wrong time, and returns the list. */
+    static List<Told> removeCopies(LakeSnapshot snapshot, List<Told> all) {
         if (all.stream().anyMatch(told -> told.entry().source().equals("spotify.account"))) {
             BackgroundItems.remove(snapshot, all);
         }
         removeAmbiguousCopies(all);
-        return matchPlays(all)
-                .filter(play -> period.contains(play.getFirst().entry().start()))
-                .toList();
+        return all;
     }
 
     private static Stream<List<Told>> matchPlays(List<Told> all) {

@@ -7,11 +7,8 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Builds JSON answers, written straight to bytes. */
 public final class JsonAnswer {
@@ -37,20 +34,6 @@ public final class JsonAnswer {
     /** An answer in GeoJSON (RFC 7946). */
     public static Answer geo(LakeSnapshot snapshot, Fields fields) {
         return answer(snapshot, GEO, fields);
-    }
-
-    /** Writes a field with one array of numbers, texts and flags for each element. */
-    public static <T> void writeTuples(
-            JsonGenerator out, String name, Collection<T> elements, Function<T, List<?>> tuple) throws IOException {
-        out.writeArrayFieldStart(name);
-        for (T element : elements) {
-            out.writeStartArray();
-            for (Object value : tuple.apply(element)) {
-                out.writeObject(value);
-            }
-            out.writeEndArray();
-        }
-        out.writeEndArray();
     }
 
     /** Writes one element of a list. */

@@ -18,6 +18,7 @@ import datapunk.lake.timeline.life.Position;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Encodes a {@link Question.Outline}. */
@@ -59,7 +61,7 @@ public final class OutlineAnswer {
                 .distinct()
                 .sorted(Comparator.comparingLong(Stay::start))
                 .toList();
-        JsonAnswer.writeTuples(
+        writeTuples(
                 out,
                 "days",
                 days,
@@ -68,28 +70,42 @@ public final class OutlineAnswer {
                         day.start(),
                         day.end(),
                         day.zone().getId()));
-        JsonAnswer.writeTuples(
+        writeTuples(
                 out,
                 "stays",
                 all,
                 stay -> List.of(stay.start(), stay.end(), addSite(stay.lon(), stay.lat()), counted.contains(stay)));
-        JsonAnswer.writeTuples(out, "moves", moves, move -> {
+        writeTuples(out, "moves", moves, move -> {
             int[] path = move.path().lonLats();
             int from = path.length < 2 ? -1 : addSite(path[0], path[1]);
             int to = path.length < 2 ? -1 : addSite(path[path.length - 2], path[path.length - 1]);
             return List.of(move.start(), move.end(), from, to, move.mode().code(), move.metres());
         });
-        JsonAnswer.writeTuples(
+        writeTuples(
                 out,
                 "nights",
                 Night.of(days, stays, moves, localities),
                 night -> List.of(
                         night.date().toEpochDay(),
                         addSite(night.stay().lon(), night.stay().lat())));
-        JsonAnswer.writeTuples(out, "sites", sites.keySet(), site -> {
+        writeTuples(out, "sites", sites.keySet(), site -> {
             String id = names.containsKey(site) ? PlaceId.of(site.lon(), site.lat()) : "";
             return List.of(site.lon(), site.lat(), id, names.getOrDefault(site, ""));
         });
+    }
+
+    /** Writes a field with one array of numbers, texts and flags for each element. */
+    private static <T> void writeTuples(
+            JsonGenerator out, String name, Collection<T> elements, Function<T, List<?>> tuple) throws IOException {
+        out.writeArrayFieldStart(name);
+        for (T element : elements) {
+            out.writeStartArray();
+            for (Object value : tuple.apply(element)) {
+                out.writeObject(value);
+            }
+            out.writeEndArray();
+        }
+        out.writeEndArray();
     }
 
     private int addSite(int lon, int lat) {
