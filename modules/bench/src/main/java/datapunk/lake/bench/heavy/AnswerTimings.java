@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Times typed questions about the last year of the life, and what looking for a question costs other searches. */
 public record AnswerTimings(LakeProcess lake) {
@@ -90,7 +91,11 @@ public record AnswerTimings(LakeProcess lake) {
                 }
             }
         }
+        List<Double> extra = IntStream.range(0, asking.size())
+                .mapToObj(i -> asking.get(i) - baseline.get(i))
+                .toList();
         return new JsonObject()
+                .put("search_extra_ms", findPercentile(extra, 50))
                 .put("search_p50_ms", findPercentile(asking, 50))
                 .put("search_baseline_p50_ms", findPercentile(baseline, 50))
                 .put("search_p95_ms", findPercentile(asking, 95))

@@ -44,6 +44,11 @@ final class PeriodParser {
             .map(rule -> Map.entry(Pattern.compile(rule[0]), rule[1].strip()))
             .toList();
 
+    /** Every date has one of these. Ordinary searches are spared the other patterns. */
+    private static final Pattern DATE_WORD = Pattern.compile(
+            "\\d|day|tag|week|woch|month|monat|year|jahr|heute|gestern|quart|hal[lf]|christmas|weihn|silvester|heilig"
+                    + "|\\b(?:jan|feb|ma[eiry]|apr|ju[ln]|aug|sep|o[ck]t|nov|de[cz]|spring|frue?h|s[ou]mmer|autumn|fall|herbst|winter)");
+
     private static final Pattern ARTICLE_AT_END = Pattern.compile("(?:.* )?(?:the|of|de[mnrs]|das|die|in|im)");
 
     private final LocalDate today;
@@ -57,9 +62,16 @@ final class PeriodParser {
         this.prefersDay = prefersDay;
     }
 
+    static boolean mayHaveDate(String words) {
+        return DATE_WORD.matcher(words).find();
+    }
+
     /** Returns the days that a whole text names. */
     Optional<Days> parse(String words) {
-        String spelled = ARTICLE_AT_END.matcher(words).matches() ? "" : NumberWords.toDigits(words);
+        if (!mayHaveDate(words) || ARTICLE_AT_END.matcher(words).matches()) {
+            return Optional.empty();
+        }
+        String spelled = NumberWords.toDigits(words);
         for (Map.Entry<Pattern, String> rule : SPELLINGS) {
             spelled = rule.getKey().matcher(spelled).replaceAll(rule.getValue());
         }

@@ -60,6 +60,7 @@ final class SentenceReader {
         var periods = new PeriodParser(
                 today, zone, possible.has(Cue.WHERE) || (possible.has(Cue.WHAT) && possible.has(Cue.DO)));
         List<Cue> kinds = chooseNameKinds();
+        sentence.require(!possible.has(Cue.REFUSED));
         for (int start = 0; start < words.size() && sentence.isUnderstood(); ) {
             int phrase =
                     measure(start, MAX_PHRASE, text -> vocabulary.find(text).isPresent());
@@ -99,6 +100,8 @@ final class SentenceReader {
 
     private List<Cue> chooseNameKinds() {
         List<Cue> kinds = new ArrayList<>();
+        boolean isSearch = (possible.has(Subject.PHOTOS) || possible.has(Channel.values()))
+                && !PeriodParser.mayHaveDate(String.join(" ", words));
         boolean asks = possible.has(
                         Cue.WHAT,
                         Cue.WHERE,
@@ -116,8 +119,8 @@ final class SentenceReader {
                         Cue.EACH,
                         Cue.I,
                         Cue.PAST,
-                        Cue.PLURAL,
                         Subject.SLEEP)
+                || (possible.has(Cue.PLURAL) && !isSearch)
                 || possible.has(Measure.values());
         if (possible.has(Subject.CONTACT, Cue.HEAR)
                 || possible.has(Channel.values())

@@ -40,7 +40,7 @@ final class SubjectChoice {
                     }
                 });
         Subject subject = subjects.stream().findFirst().orElseGet(() -> infer(sentence));
-        sentence.require(subjects.size() <= 1 && !sentence.has(Cue.REFUSED));
+        sentence.require(subjects.size() <= 1);
         sentence.require(subject == Subject.CONTACT || !sentence.has(Cue.SEND, Cue.MUTUAL, Cue.ME));
         sentence.require(!sentence.has(Cue.GET)
                 || Set.of(Subject.CONTACT, Subject.STEPS, Subject.SLEEP, Subject.PLAYS)
