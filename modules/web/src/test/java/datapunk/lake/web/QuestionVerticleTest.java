@@ -108,6 +108,7 @@ class QuestionVerticleTest {
                 assertEquals(400, reply.status(), route::path);
                 String reason = switch (list) {
                     case "export" -> "kind is needed";
+                    case "answers" -> "operation must be one of";
                     case "geofences" -> "must be json or geojson";
                     default -> "format is not supported";
                 };

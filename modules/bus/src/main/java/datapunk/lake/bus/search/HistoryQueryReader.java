@@ -45,7 +45,7 @@ public final class HistoryQueryReader {
             "track",
             "weekdays");
 
-    private static final int LONGEST_VALUE = 1_000;
+    private static final int LONGEST_VALUE = 300;
 
     private final Function<String, Optional<String>> values;
 

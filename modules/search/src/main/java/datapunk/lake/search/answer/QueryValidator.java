@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Fills in the defaults of a structured question, and refuses combinations that have no meaning. */
 final class QueryValidator {
     private static final int MAX_DAYS_AT = 7;
-    private static final int MAX_NAME = 300;
+
     private static final Set<String> SHARED_CONDITIONS = Set.of("place", "place_id", "weekdays");
     private static final Set<Subject> WITH_TIMES =
             Set.of(Subject.VISITS, Subject.MOVES, Subject.CONTACT, Subject.WORKOUTS, Subject.PLAYS, Subject.PHOTOS);
@@ -86,14 +86,11 @@ final class QueryValidator {
         SubjectRules rules = SubjectRules.of(query.subject());
         String subject = RecordJson.toCode(query.subject());
         HistoryConditions conditions = query.conditions();
-        RecordJson.write(conditions).getMap().forEach((name, value) -> {
+        for (String name : RecordJson.write(conditions).fieldNames()) {
             require(
                     SHARED_CONDITIONS.contains(name) || rules.conditions().contains(name),
                     "`" + name + "` does not apply to " + subject + ".");
-            require(
-                    value.toString().length() <= MAX_NAME,
-                    "`" + name + "` is longer than " + MAX_NAME + " characters.");
-        });
+        }
         query.measure()
                 .ifPresent(measure -> require(
                         rules.measures().contains(measure),
