@@ -1,7 +1,6 @@
 package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.CachedJsonReader;
@@ -20,10 +19,7 @@ import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
@@ -33,20 +29,13 @@ import java.util.logging.Logger;
 final class AnswerVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(AnswerVerticle.class.getName());
     private static final int THREADS = 3;
-    private static final int WAITING = 64;
 
     /** How long a search waits for its answer. This is longer than both wait for the index. */
     private static final int WAIT_SECONDS = 4;
 
     private final Bus bus;
     private final Accounts accounts;
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            0,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING),
-            Thread.ofPlatform().name("answers-", 1).daemon().factory());
+    private final RequestThreads threads = new RequestThreads("answers", THREADS);
 
     private interface Work<T> {
         T run(CallerData data) throws IOException;
@@ -107,29 +96,22 @@ final class AnswerVerticle extends VerticleBase {
 
     private <T> Future<T> submit(Asker asker, Work<T> work) {
         RequestScope request = RequestScope.current();
-        try {
-            return JobQueue.submit(executor, () -> {
-                request.requireOpen();
-                Accounts.Account account = accounts.of(asker.owner());
-                try (RequestScope scope = request.openChild();
-                        var data = new CallerData(
-                                asker,
-                                new CachedJsonReader(bus, scope, asker.generation()),
-                                account.index(),
-                                account.rosters())) {
-                    return work.run(data);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            return Future.failedFuture(
-                    new Fault(Fault.Category.CAPACITY, "search-busy", "Too many questions at once. Try again.")
-                            .exception());
-        }
+        return threads.submit(() -> {
+            request.requireOpen();
+            Accounts.Account account = accounts.of(asker.owner());
+            try (RequestScope scope = request.openChild();
+                    var data = new CallerData(
+                            asker,
+                            new CachedJsonReader(bus, scope, asker.generation()),
+                            account.index(),
+                            account.rosters())) {
+                return work.run(data);
+            }
+        });
     }
 
     @Override
     public Future<?> stop() {
-        executor.shutdown();
-        return vertx.executeBlocking(() -> executor.awaitTermination(5, TimeUnit.SECONDS), false);
+        return threads.stop(vertx);
     }
 }

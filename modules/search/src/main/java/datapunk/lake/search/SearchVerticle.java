@@ -28,10 +28,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -40,20 +36,13 @@ import java.util.logging.Logger;
 final class SearchVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(SearchVerticle.class.getName());
     private static final int THREADS = 4;
-    private static final int WAITING = 64;
     private static final long REPORT_MILLIS = 5_000;
 
     private final Bus bus;
     private final Accounts accounts;
     private final Consumer<Owner> updateIndex;
     private final Consumer<Owner> updateEmbeddings;
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            0,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING),
-            Thread.ofPlatform().name("search-", 1).daemon().factory());
+    private final RequestThreads threads = new RequestThreads("search", THREADS);
 
     private interface Work<T> {
         T run(Account account) throws IOException;
@@ -154,13 +143,8 @@ final class SearchVerticle extends VerticleBase {
     }
 
     private <T> Future<T> submit(Owner owner, Work<T> work) {
-        try {
-            return JobQueue.submit(executor, () -> work.run(accounts.of(owner)))
-                    .recover(e -> Future.failedFuture(e instanceof FaultException ? e : verifyIndex(owner, e)));
-        } catch (RejectedExecutionException e) {
-            throw new Fault(Fault.Category.CAPACITY, "search-busy", "Too many searches at once. Try again.")
-                    .exception();
-        }
+        return threads.submit(() -> work.run(accounts.of(owner)))
+                .recover(e -> Future.failedFuture(e instanceof FaultException ? e : verifyIndex(owner, e)));
     }
 
     private FaultException verifyIndex(Owner owner, Throwable failure) {
@@ -194,7 +178,6 @@ final class SearchVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        executor.shutdown();
-        return vertx.executeBlocking(() -> executor.awaitTermination(5, TimeUnit.SECONDS), false);
+        return threads.stop(vertx);
     }
 }
