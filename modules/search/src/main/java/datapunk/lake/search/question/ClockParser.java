@@ -40,12 +40,20 @@ final class ClockParser {
         if (hour > 23 || isGerman || (part.isEmpty() && !isPlain)) {
             return Optional.empty();
         }
+        // "Halb zwölf" is half past eleven.
+        hour = Math.floorMod(hour - ("halb ".equals(time.group("half")) ? 1 : 0), 24);
+        String minute = Objects.requireNonNullElse(time.group("minute"), time.group("half") == null ? "0" : "30");
         if (!part.isEmpty() && hour <= 12) {
-            boolean isLate = part.matches(LATE) || (!part.matches(EARLY) && hour % 12 > 6);
-            hour = (hour % 12) + (isLate ? 12 : 0);
+            hour = (hour % 12) + (isAfterNoon(hour % 12, part) ? 12 : 0);
         }
-        int half = time.group("half") == null ? 0 : time.group("half").equals("halb ") ? -30 : 30;
-        return Optional.of(LocalTime.of(hour, Integer.parseInt(Objects.requireNonNullElse(time.group("minute"), "0")))
-                .plusMinutes(half));
+        return Optional.of(LocalTime.of(hour, Integer.parseInt(minute)));
+    }
+
+    private static boolean isAfterNoon(int hour, String part) {
+        return switch (part) {
+            case "mittags" -> hour < 6;
+            case "nachts", "at night" -> hour > 6;
+            default -> part.matches(LATE);
+        };
     }
 }
