@@ -33,6 +33,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -362,23 +363,25 @@ class AnswerSubjectsIT {
                 new Visit("2019-04-13T20:00", "2019-04-20T12:00", 12.5783, 55.6861)));
     }
 
-    /** The second call is on 6 April in Kyoto, and the third was missed. */
+    /** The second call is on 6 April in Kyoto, the third was missed, and the last has a wrong clock. */
     private static Path writeCalls() throws IOException {
         return exports.write("calls.xml", """
                 <?xml version="1.0" encoding="UTF-8"?>
-                <calls count="5">
+                <calls count="6">
                 <call number="+4511111111" duration="60" date="%d" type="1"/>
                 <call number="+4511111111" duration="300" date="%d" type="2"/>
                 <call number="+4511111111" duration="0" date="%d" type="3"/>
                 <call number="+4522222222" duration="10" date="%d" type="2"/>
                 <call number="+4522222222" duration="20" date="%d" type="2"/>
+                <call number="+4511111111" duration="30" date="%d" type="1"/>
                 </calls>
                 """.formatted(
                         toMillis("04-01T10"),
                         toMillis("04-05T20"),
                         toMillis("04-15T10"),
                         toMillis("04-16T10"),
-                        toMillis("04-17T10")));
+                        toMillis("04-17T10"),
+                        Instant.now().plus(Duration.ofDays(30)).toEpochMilli()));
     }
 
     private static Path writeHealth() throws IOException {

@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,10 @@ public final class FactScan {
 
     private final SubjectRules rules;
     private final Consumer<Fact> matches;
+
+    /** No time zone has a later date yet. Records after it come from a wrong clock. */
+    private final LocalDate latest = LocalDate.now(ZoneOffset.ofHours(14));
+
     private boolean hasMatch;
     private boolean hasLocation;
 
@@ -125,7 +130,8 @@ public final class FactScan {
         if (day.equals(Fact.UNDATED)) {
             return around.always() && weekdays.isEmpty();
         }
-        return !day.isBefore(query.from().orElse(day))
+        return !day.isAfter(latest)
+                && !day.isBefore(query.from().orElse(day))
                 && !day.isAfter(query.to().orElse(day))
                 && (weekdays.isEmpty() || weekdays.contains(day.getDayOfWeek()));
     }
