@@ -1,0 +1,84 @@
+package datapunk.lake.bus.media;
+
+import datapunk.lake.bus.json.JsonField;
+import datapunk.lake.bus.store.ItemId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A file or an attachment, as lists show it.
+ *
+ * @param time when its message was sent, or else when the file says that it was created
+ * @param pages its pages, slides or sheets; 0 if it has none or they are unknown
+ * @param truncated whether a limit or damage has left out some of its text
+ * @param hasPreview whether its pages can be shown as images
+ * @param excerpt the start of its text
+ */
+public record DocumentSummary(
+        DocumentId id,
+        String name,
+        Type type,
+        long bytes,
+        Source source,
+        Optional<Instant> time,
+        Optional<Message> message,
+        @JsonField(hyphens = true) TextState state,
+        int pages,
+        boolean truncated,
+        boolean hasPreview,
+        String excerpt) {
+
+    /** The kind of file. Screenshots are not listed. */
+    public enum Type {
+        PDF,
+        WORD,
+        SPREADSHEET,
+        PRESENTATION,
+        TEXT,
+        SCREENSHOT
+    }
+
+    /** How it came into the lake. */
+    public enum Source {
+        FILE,
+        EMAIL,
+        CHAT
+    }
+
+    /** The email or chat message that it is attached to. The title is the subject, or the name of the conversation. */
+    public record Message(ItemId id, String title, String sender) {}
+
+    /** Whether it has text, or why not. */
+    public enum TextState {
+        READY(""),
+        PENDING("Its text has not been extracted yet."),
+        NEEDS_OCR("It has no text layer. Text recognition (OCR) can read it."),
+        EMPTY("It contains no text."),
+        ENCRYPTED("It is protected by a password."),
+        DAMAGED("It is damaged or truncated."),
+        TOO_LARGE("It is too large, or needs too much memory."),
+        TIMEOUT("Reading it took too long."),
+        UNSUPPORTED("Its format cannot be read."),
+        SECRET("It holds passwords or keys, so its text is left out."),
+        NEEDS_POPPLER("Reading it needs poppler. Install poppler-utils on the server and restart the lake."),
+        NEEDS_CATDOC("Reading it needs catdoc. Install it on the server and restart the lake."),
+        UNAVAILABLE("Its file was moved or not kept, or has not been copied out of its archive yet.");
+
+        private final String reason;
+
+        TextState(String reason) {
+            this.reason = reason;
+        }
+
+        /** Says why there is no text; empty if there is. */
+        public String explain() {
+            return reason;
+        }
+    }
+
+    /** Says why there is no text; empty if there is. */
+    @JsonField(value = "reason", omitEmpty = true)
+    String explain() {
+        return state.explain();
+    }
+}
