@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs a program on untrusted files, with limits on time and memory and without the lake's environment. */
-final class Decoder {
+public final class Decoder {
     /** The file in its folder that has all that a program printed. */
     static final String LOG = "errors";
 
@@ -36,9 +36,9 @@ final class Decoder {
     private Decoder() {}
 
     /** How a program ended. {@code errors} is the start of what it printed, in lower case. */
-    record Exit(boolean succeeded, boolean timedOut, String errors) {
+    public record Exit(boolean succeeded, boolean timedOut, String errors) {
         /** Why it produced nothing. */
-        Fault fault() {
+        public Fault fault() {
             if (timedOut) {
                 return MediaFaults.TIMEOUT;
             }
@@ -66,7 +66,7 @@ final class Decoder {
      * Runs a command in a folder, at a low priority if nobody waits for it. As in a shell, words of the form
      * {@code NAME=value} before the program set environment variables.
      */
-    static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
+    public static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
         return run(command, folder, limit, background, () -> false);
     }
 

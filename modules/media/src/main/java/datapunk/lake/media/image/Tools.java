@@ -27,7 +27,8 @@ public record Tools(Optional<Path> vips, Optional<Path> ffmpeg, Duration timeLim
         return in(Objects.requireNonNullElse(System.getenv("PATH"), ""));
     }
 
-    private static Optional<Path> find(String program, String searchPath) {
+    /** Finds a program in the folders of a search path. */
+    public static Optional<Path> find(String program, String searchPath) {
         return Pattern.compile(File.pathSeparator)
                 .splitAsStream(searchPath)
                 .filter(folder -> !folder.isEmpty())

@@ -1,0 +1,50 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.media.image.Tools;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The optional programs that read documents.
+ *
+ * @param timeLimit for one run of a program
+ */
+public record DocumentTools(Map<String, Path> programs, Duration timeLimit) {
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
+    private static final List<Map.Entry<String, String>> PACKAGES = List.of(
+            Map.entry("pdftotext", "poppler-utils"),
+            Map.entry("pdftoppm", "poppler-utils"),
+            Map.entry("catdoc", "catdoc"),
+            Map.entry("catppt", "catdoc"),
+            Map.entry("xls2csv", "catdoc"),
+            Map.entry("tesseract", "tesseract-ocr"));
+
+    /** Finds those in the folders of a search path. */
+    public static DocumentTools in(String searchPath) {
+        Map<String, Path> found = new HashMap<>();
+        PACKAGES.forEach(one -> Tools.find(one.getKey(), searchPath).ifPresent(path -> found.put(one.getKey(), path)));
+        return new DocumentTools(found, TIME_LIMIT);
+    }
+
+    /** Finds those on this process's {@code PATH}. */
+    public static DocumentTools installed() {
+        return in(Objects.requireNonNullElse(System.getenv("PATH"), ""));
+    }
+
+    /** Lists the Debian packages of the programs that are missing. */
+    public List<String> listMissing() {
+        return PACKAGES.stream()
+                .filter(one -> !has(one.getKey()))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .toList();
+    }
+
+    boolean has(String program) {
+        return programs.containsKey(program);
+    }
+}
