@@ -47,6 +47,7 @@ import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.mail.ChatRoutes;
 import datapunk.lake.web.mail.MailRoutes;
+import datapunk.lake.web.media.DocumentRoutes;
 import datapunk.lake.web.media.FormerImmichIds;
 import datapunk.lake.web.media.ImmichRoutes;
 import datapunk.lake.web.media.MediaRoutes;
@@ -266,6 +267,7 @@ final class WebRoutes {
         new PeopleRoutes(bus).add(router);
         MailRoutes.add(router, bus);
         ChatRoutes.add(router, bus);
+        new DocumentRoutes(bus).add(router);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
         new AuditRoute(bus).add(router);

@@ -39,6 +39,8 @@ tags:
     description: Email threads, messages and contacts.
   - name: chats
     description: Conversations, with their messages and calls.
+  - name: documents
+    description: Documents and attachments, with their text.
   - name: receivers
     description: |
       Endpoints for phones, trackers and programs. A success response means that the data is committed. After 429 or
@@ -2836,6 +2838,121 @@ paths:
                   items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
                   total: {type: integer}
         default: {$ref: '#/components/responses/Problem'}
+  /api/documents:
+    get:
+      tags: [documents]
+      operationId: documents
+      x-access: member
+      summary: List documents and attachments, newest first.
+      description: Files with the same content appear once.
+      parameters:
+        - {name: type, in: query, schema: {type: string, enum: [pdf, word, spreadsheet, presentation, text]}}
+        - {name: year, in: query, description: Use 0 for documents without a date., schema: {type: integer, minimum: 0, maximum: 9999}}
+        - {name: source, in: query, schema: {type: string, enum: [file, email, chat]}}
+        - {name: zone, in: query, description: The time zone in which years are counted., schema: {type: string, default: UTC}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 60}}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: A page of documents.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/documents/status:
+    get:
+      tags: [documents]
+      operationId: documentStatus
+      x-access: member
+      summary: Get the progress of text extraction and text recognition.
+      description: This work runs in the background after each import.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/documents/ocr:
+    put:
+      tags: [documents]
+      operationId: setOcr
+      x-access: member
+      summary: Turn text recognition (OCR) on or off.
+      description: Recognised text is kept when it is turned off. Fails with `media-tool-missing` or `language-unknown`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [enabled]
+              additionalProperties: false
+              properties:
+                enabled: {type: boolean}
+                languages: {type: array, minItems: 1, maxItems: 4, items: {type: string}, description: Codes from `installedLanguages`. Omit it to keep the current ones.}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/documents/{id}:
+    get:
+      tags: [documents]
+      operationId: document
+      x-access: member
+      summary: Get a document with its text.
+      description: Secrets in the text are masked. Fails with `document-unknown` (404) if it is hidden or does not exist.
+      parameters:
+        - {$ref: '#/components/parameters/DocumentId'}
+      responses:
+        '200':
+          description: The document.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentDetails'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/documents/{id}/original:
+    get:
+      tags: [documents]
+      operationId: documentOriginal
+      x-access: member
+      summary: Download the file of a document, or a range of it.
+      description: The file is not masked. If it is unavailable, the `code` of the problem starts with `media-`.
+      parameters:
+        - {$ref: '#/components/parameters/DocumentId'}
+        - {name: Range, in: header, schema: {type: string}}
+      responses:
+        '200':
+          description: The file.
+          content:
+            '*/*': {}
+        '206':
+          description: The range.
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/documents/{id}/pages/{page}:
+    get:
+      tags: [documents]
+      operationId: documentPage
+      x-access: member
+      summary: Get a page of a PDF as a JPEG.
+      description: The image is not masked. Fails with `page-unknown` if there is no such page.
+      parameters:
+        - {$ref: '#/components/parameters/DocumentId'}
+        - {name: page, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 1000000}}
+        - {name: size, in: query, description: The longest side. 256 is for grids., schema: {type: integer, enum: [256, 1024, 2048], default: 256}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The page.
+          content:
+            image/jpeg: {}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/media/status:
     get:
       tags: [lake]
@@ -5319,6 +5436,7 @@ components:
       required: true
       schema: {$ref: '#/components/schemas/DataKind'}
     DeviceId: {name: id, in: path, required: true, schema: {type: string}}
+    DocumentId: {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/DocumentId'}}
     GeofenceId: {name: id, in: path, required: true, schema: {type: string}}
     ImportId:
       name: id
@@ -5623,6 +5741,72 @@ components:
       required: [zones]
       properties:
         zones: {type: array, items: {$ref: '#/components/schemas/PrivacyZone'}}
+    DocumentId:
+      type: string
+      description: The ID of an item. For an email's attachment, a dot and its position among the attachments follow, counted from 1.
+    DocumentSummary:
+      type: object
+      required: [id, name, type, bytes, source, time, message, state, pages, truncated, hasPreview, excerpt]
+      properties:
+        id: {$ref: '#/components/schemas/DocumentId'}
+        name: {type: string}
+        type: {type: string, enum: [pdf, word, spreadsheet, presentation, text, screenshot], description: Screenshots are not listed.}
+        bytes: {type: integer, format: int64}
+        source: {type: string, enum: [file, email, chat]}
+        time: {type: [string, 'null'], format: date-time, description: 'When its message was sent, or else when the file was created.'}
+        message:
+          type: [object, 'null']
+          description: The email or chat message that it is attached to.
+          required: [id, title, sender]
+          properties:
+            id: {type: string}
+            title: {type: string, description: 'The subject, or the name of the conversation.'}
+            sender: {type: string}
+        state:
+          type: string
+          description: Whether it has text, or why not.
+          enum: [ready, pending, needs-ocr, empty, encrypted, damaged, too-large, timeout, unsupported, secret, needs-poppler, needs-catdoc, unavailable]
+        reason: {type: string, description: A sentence that says why it has no text.}
+        pages: {type: integer, description: 'The number of pages, slides or sheets; 0 if it has none or they are unknown.'}
+        truncated: {type: boolean, description: Whether some text is missing because of a limit or damage.}
+        hasPreview: {type: boolean, description: Whether its pages are available as images.}
+        excerpt: {type: string, description: The start of its text.}
+    DocumentDetails:
+      allOf:
+        - {$ref: '#/components/schemas/DocumentSummary'}
+        - type: object
+          required: [texts, copies]
+          properties:
+            texts: {type: array, items: {type: string}, description: 'The plain text of each page, or a single text if it has no pages.'}
+            copies: {type: array, items: {$ref: '#/components/schemas/DocumentSummary'}, description: Up to 100 other files and attachments with the same content.}
+    DocumentList:
+      type: object
+      description: '`types`, `years` and `sources` count the documents for each value of one filter, given the other two.'
+      required: [documents, next, total, types, years, sources]
+      properties:
+        documents: {type: array, items: {$ref: '#/components/schemas/DocumentSummary'}}
+        next: {type: [string, 'null'], description: The `after` of the next page.}
+        total: {type: integer, description: The number of documents on all pages.}
+        types: {type: object, additionalProperties: {type: integer}}
+        years: {type: object, additionalProperties: {type: integer}}
+        sources: {type: object, additionalProperties: {type: integer}}
+    DocumentStatus:
+      type: object
+      required: [pending, missingTools, ocr]
+      properties:
+        pending: {type: integer, description: The number of documents whose text is still to be extracted.}
+        missingTools: {type: array, items: {type: string}, description: 'Which of the Debian packages `poppler-utils`, `catdoc` and `tesseract-ocr` are not installed.'}
+        ocr:
+          type: object
+          description: Text recognition. A screenshot counts as one page.
+          required: [enabled, languages, installedLanguages, pagesDone, pagesLeft, secondsLeft]
+          properties:
+            enabled: {type: boolean}
+            languages: {type: array, items: {type: string}, description: 'The codes of Tesseract, such as `eng`.'}
+            installedLanguages: {type: array, items: {type: string}}
+            pagesDone: {type: integer}
+            pagesLeft: {type: integer, description: Also counted while it is off.}
+            secondsLeft: {type: [integer, 'null'], description: Known once some pages have been read.}
     MediaFile:
       type: object
       required: [id, name, type, bytes, where, available, positionRemoved, previewOnly]
@@ -8156,6 +8340,14 @@ components:
         person: {type: string, description: 'The first person, such as the sender.'}
         town: {type: string, description: 'Where you were at the time, or where the place is.'}
         country: {type: string, description: ISO 3166-1 alpha-2.}
+        document:
+          type: object
+          description: Present if the snippet comes from the text of a document or of an email's attachment.
+          required: [id, name]
+          properties:
+            id: {$ref: '#/components/schemas/DocumentId'}
+            name: {type: string}
+            page: {type: integer, minimum: 1, description: Absent if the file has no pages.}
         place_id: {type: string, description: 'The ID in `/api/places` of a derived place, or of the place of a note.'}
     SearchResults:
       type: object

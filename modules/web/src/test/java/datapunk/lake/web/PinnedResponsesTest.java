@@ -12,6 +12,7 @@ import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.FolderApi;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
@@ -60,6 +61,7 @@ class PinnedResponsesTest {
             ClusterApi.class,
             DeletionApi.class,
             DiagnosticsApi.class,
+            DocumentApi.class,
             FolderApi.class,
             IdentityApi.class,
             ImmichApi.class,

@@ -179,7 +179,7 @@ public final class MediaRoutes {
     }
 
     /** The browser revalidates it each time, so that a deleted photo or an ended session shows nothing. */
-    private static void sendImage(RoutingContext ctx, Body image, String type) {
+    static void sendImage(RoutingContext ctx, Body image, String type) {
         var crc = new CRC32C();
         crc.update(image.copy());
         String tag = '"' + Long.toHexString(crc.getValue()) + '-' + image.size() + '"';

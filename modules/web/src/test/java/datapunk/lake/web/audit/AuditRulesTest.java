@@ -74,6 +74,7 @@ class AuditRulesTest {
             PATCH /api/geofences/{id}
             PATCH /api/live/devices/{id}
             PUT /api/search/settings
+            PUT /api/documents/ocr
             """;
 
     private static Set<String> readWritingOperations() throws IOException {
