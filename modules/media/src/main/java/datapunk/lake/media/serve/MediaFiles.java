@@ -88,7 +88,7 @@ public final class MediaFiles {
     }
 
     /** The best location that can be read now. */
-    Location readable(List<Location> locations) throws IOException {
+    public Location readable(List<Location> locations) throws IOException {
         IOException failure = null;
         for (Location location : locations) {
             try {
