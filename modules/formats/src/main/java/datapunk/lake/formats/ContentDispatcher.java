@@ -11,7 +11,6 @@ import datapunk.lake.formats.archive.Zip;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +27,7 @@ final class ContentDispatcher {
     /** Control characters, and what ends the path of a whole folder. */
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
 
+    private static final Pattern TABLE = Pattern.compile("(?i)\\.([ct]sv|xlsx)$");
     private static final Set<String> MEDIA_FORMATS = Set.of("photo", "video", "sound", "xmp-sidecar");
     private static final Outcome SKIPPED = new Outcome.Skipped();
     private final FormatReaders readers;
@@ -51,7 +51,7 @@ final class ContentDispatcher {
         }
         switch (in.packing()) {
             case ZIP -> {
-                if (UnreadContent.isOfficeDocument(in.head())) {
+                if (ZippedDocument.isReadWhole(path, size, in.head(), visitor)) {
                     readPlain(path, size, in, level);
                 } else {
                     archive(new ContentInfo(path, "zip", size, Optional.empty()), Packing.ZIP, in, level);
@@ -87,7 +87,7 @@ final class ContentDispatcher {
         ContentHead head = in.head().named(path);
         Optional<FormatReader> found = readers.find(head, lastReader)
                 .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
-                .or(() -> level.isAmongOthers() ? readers.lastResort() : Optional.empty());
+                .or(() -> level.isAmongOthers() ? readers.lastResort() : readers.findLastResort(head));
         if (found.isEmpty()) {
             reportUnread(path, size, head, level);
             in.closeHead();
@@ -139,6 +139,10 @@ final class ContentDispatcher {
                 Optional.empty(),
                 Optional.empty());
         Optional<Sink> sink = visitor.enter(info);
+        if (reader.isLastResort() && sink.isPresent() && TABLE.matcher(path).find()) {
+            readers.describeMissing(in.head().named(path))
+                    .ifPresent(advice -> sink.get().assumed("This table was stored as a document. " + advice));
+        }
         leave(
                 info,
                 sink.isEmpty() ? SKIPPED : read(info, reader, content.with(visitor.options(info)), in, sink.get()),
@@ -291,12 +295,7 @@ final class ContentDispatcher {
 
     private void reportUnread(String path, long size, ContentHead head, ArchiveLevel level) {
         Optional<String> refusal = readers.wrongExport(head)
-                .or(() -> readers.all().stream()
-                        // The reader of location tables has advice for any table, so it comes last.
-                        .sorted(Comparator.comparing(reader -> reader.format().equals("csv")))
-                        .flatMap(reader -> reader.whatIsMissing(head).stream())
-                        .findFirst()
-                        .map(missing -> UnreadContent.describe(head, missing)));
+                .or(() -> readers.describeMissing(head).map(missing -> UnreadContent.describe(head, missing)));
         var info = new ContentInfo(path, "unknown", 0, true, size, refusal, Optional.of(head));
         visitor.enter(info);
         visitor.leave(

@@ -91,7 +91,7 @@ public final class FileWalker {
         var dispatcher = new ContentDispatcher(readers, visitor, new UnpackGuard(limits, size), temporary);
         PeekableInputStream peeked =
                 PeekableInputStream.of(new CountingInputStream(file.stream(), progress::advanceTo));
-        if (peeked.packing() == Packing.ZIP && !UnreadContent.isOfficeDocument(peeked.head())) {
+        if (peeked.packing() == Packing.ZIP && !ZippedDocument.isReadWhole(name, size, peeked.head(), visitor)) {
             zip(file, new ContentInfo(name, "zip", size, Optional.empty()), peeked, dispatcher, visitor, progress);
         } else {
             var level = ArchiveLevel.ofFile(name, path -> siblings.test(fileName(path)))

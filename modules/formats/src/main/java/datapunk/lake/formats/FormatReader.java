@@ -37,7 +37,7 @@ public interface FormatReader {
     }
 
     /**
-     * Whether it reads what no other reader can, inside of archives and folders. It is asked last and for nothing else. What
+     * Whether it reads what no other reader can, in archives and folders or if it {@link #isMeantFor} the file. What
      * it has read is worth reading again whenever any other reader has learned something.
      */
     default boolean isLastResort() {
@@ -88,6 +88,11 @@ public interface FormatReader {
     /** For a content that no reader accepts: a sentence that says what it lacks, if it resembles this format. */
     default Optional<String> whatIsMissing(ContentHead head) {
         return Optional.empty();
+    }
+
+    /** For a file on its own that no reader accepts: whether it was evidently meant for this one. */
+    default boolean isMeantFor(ContentHead head) {
+        return whatIsMissing(head).isPresent();
     }
 
     /**

@@ -1,5 +1,6 @@
 package datapunk.lake.formats;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -52,6 +53,22 @@ public final class FormatReaders {
     /** The reader of what nobody else can read, see {@link FormatReader#isLastResort}. */
     public Optional<FormatReader> lastResort() {
         return lastResort;
+    }
+
+    /** The last resort for a file on its own, unless that is no document or was meant for another reader. */
+    public Optional<FormatReader> findLastResort(ContentHead head) {
+        return lastResort.filter(last -> last.isMeantFor(head)
+                && wrongExport(head).isEmpty()
+                && readers.stream().noneMatch(reader -> reader.isMeantFor(head)));
+    }
+
+    /** See {@link FormatReader#whatIsMissing}. */
+    Optional<String> describeMissing(ContentHead head) {
+        return readers.stream()
+                // The reader of location tables has advice for any table, so it comes last.
+                .sorted(Comparator.comparing(reader -> reader.format().equals("csv")))
+                .flatMap(reader -> reader.whatIsMissing(head).stream())
+                .findFirst();
     }
 
     /** See {@link FormatReader#wrongExport}. */

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A content whose head can be inspected before it is read from its first byte. */
-final class PeekableInputStream extends InputStream {
+public final class PeekableInputStream extends InputStream {
     /** Enough to tell a photo, a film or a tar archive from text, and a web page from other text. */
     private static final int FIRST_READ = 512;
 
@@ -35,7 +35,7 @@ final class PeekableInputStream extends InputStream {
      *
      * @throws IOException when there is damage before the first byte
      */
-    static PeekableInputStream of(InputStream in) throws IOException {
+    public static PeekableInputStream of(InputStream in) throws IOException {
         return of(in, -1);
     }
 
@@ -99,7 +99,7 @@ final class PeekableInputStream extends InputStream {
     }
 
     /** Its head. For text more of it is read when it is asked for, until {@link #closeHead}. */
-    ContentHead head() {
+    public ContentHead head() {
         return new ContentHead(head, this::wholeHead, this::upTo);
     }
 

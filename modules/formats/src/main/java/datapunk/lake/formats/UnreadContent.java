@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 public final class UnreadContent {
     private static final String EXPECTED =
             " Expected a Google Takeout (zip or tgz), an export from another service, tracks such as"
-                    + " GPX, KML, FIT or TCX, photos, emails, contacts or calendars.";
+                    + " GPX, KML, FIT or TCX, photos, documents, emails, contacts or calendars.";
 
-    /** Somebody who wants to keep a text may do so, while most single ones are handed in by mistake. */
+    /** A single file that is no ordinary document is usually handed in by mistake. */
     private static final String KEEP = " To store it as a document, import it inside a folder or zip.";
 
     /** Names with which the zip of an office document or a program may begin; their order is not fixed. */
@@ -40,8 +40,7 @@ public final class UnreadContent {
     public static final String FINDER_NOTE = "application/x-finder-note";
 
     private static final List<MagicNumber> MAGIC_NUMBERS = List.of(
-            new MagicNumber(
-                    0, "%PDF", "application/pdf", "This is a PDF document. Locations cannot be extracted from it."),
+            new MagicNumber(0, "%PDF", "application/pdf", "This is a PDF document."),
             new MagicNumber(
                     0,
                     "7z\u00bc\u00af",
@@ -60,7 +59,10 @@ public final class UnreadContent {
             new MagicNumber(0, "SQLite format 3\0", "application/vnd.sqlite3", "This is an SQLite database."),
             new MagicNumber(0, "bplist00", "application/x-bplist", "This is an Apple binary property list."),
             new MagicNumber(
-                    0, "\u00d0\u00cf\u0011\u00e0", "application/x-ole-storage", "This is a legacy Office document."),
+                    0,
+                    "\u00d0\u00cf\u0011\u00e0",
+                    "application/x-ole-storage",
+                    "This is a Microsoft file in an unsupported format." + KEEP),
             new MagicNumber(0, "!BDN", "application/vnd.ms-outlook", "This is an Outlook mailbox (PST)."),
             new MagicNumber(
                     4, "Bud1", FINDER_NOTE, "This is a .DS_Store file from the macOS Finder. It contains no data."),
@@ -97,19 +99,16 @@ public final class UnreadContent {
 
     private UnreadContent() {}
 
-    /** Whether a zip is not an archive of files but an office document or a program, which use the same format. */
-    public static boolean isOfficeDocument(ContentHead head) {
+    /** Whether the first entry of a zip shows that it is an office document or a program. */
+    static boolean startsWithOfficePart(ContentHead head) {
         int at = 0;
         while (head.byteAt(at) == 'P' && head.byteAt(at + 29) >= 0) {
             int length = twoBytes(head, at + 26);
-            var name = new StringBuilder();
-            for (int i = 0; i < length && i < 64; i++) {
-                name.append((char) head.byteAt(at + 30 + i));
-            }
+            String name = readEntryName(head, at);
             if (OFFICE_PART.matcher(name).lookingAt()) {
                 return true;
             }
-            if (!name.toString().equals("xl/")) {
+            if (!name.equals("xl/")) {
                 return false;
             }
             // A folder of this name may be anything; the entry after it decides.
@@ -119,6 +118,20 @@ public final class UnreadContent {
             }
         }
         return false;
+    }
+
+    /** The start of the name in the zip header at this offset. */
+    static String readEntryName(ContentHead head, int at) {
+        var name = new StringBuilder();
+        for (int i = 0; i < Math.min(64, twoBytes(head, at + 26)); i++) {
+            name.append((char) head.byteAt(at + 30 + i));
+        }
+        return name.toString();
+    }
+
+    /** Whether a text is Takeout's notice that it cannot include the Timeline. */
+    public static boolean isTimelineNotice(ContentHead head) {
+        return head.text().contains("Timeline") && identify(head).startsWith("Your Timeline");
     }
 
     private static int twoBytes(ContentHead head, int at) {
@@ -141,7 +154,7 @@ public final class UnreadContent {
     /** The same with a sentence of a reader that says what the content lacks. */
     static String describe(ContentHead head, String missing) {
         String what = identify(head);
-        if (isOfficeDocument(head)) {
+        if (ZippedDocument.matches(head)) {
             return missing + KEEP;
         }
         return what.endsWith(KEEP) ? what.replace(KEEP, " " + missing + KEEP) + EXPECTED : describe(head);
@@ -156,7 +169,7 @@ public final class UnreadContent {
                 return magicNumber.description;
             }
         }
-        if (isOfficeDocument(head) && head.byteAt(0) == 'P') {
+        if (ZippedDocument.matches(head) && head.byteAt(0) == 'P') {
             return "This is an office document or a program, not a regular zip archive." + KEEP;
         }
         String text = head.text();

@@ -93,6 +93,13 @@ public final class CsvTrackReader implements FormatReader {
         return Optional.of(missing(columns));
     }
 
+    @Override
+    public boolean isMeantFor(ContentHead head) {
+        return whatIsMissing(head)
+                .filter(advice -> !advice.equals(missing(TrackColumns.of(List.of()))))
+                .isPresent();
+    }
+
     private static String missing(TrackColumns columns) {
         if (columns.has(Role.LATITUDE) && columns.has(Role.LONGITUDE)) {
             return "The latitude and longitude columns contain no valid coordinates in degrees.";

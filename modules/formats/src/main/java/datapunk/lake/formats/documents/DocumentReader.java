@@ -7,6 +7,7 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.UnreadContent;
+import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.archive.CountingInputStream;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.FormerItem;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /**
  * Keeps what no other reader understands, by name, and with its text where that is easy to get. It is known by its name, its
@@ -29,6 +31,12 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class DocumentReader implements FormatReader {
     private static final Feed FEED = Feed.measured("document");
     private static final int FIRST_BYTES = 4096;
+    private static final Pattern OFFICE_NAME =
+            Pattern.compile("(?i)\\.(pdf|rtf|epub|o[dt][tspg]|(do[ct]|xl[st]|pp[ts]|pot)[xm]?)(\\.gz)?$");
+    private static final Pattern TEXT_NAME =
+            Pattern.compile("(?i)(^[^.]+|\\.(te?xt|[ct]sv|md|markdown|rst|org|tex|log))(\\.gz)?$");
+    private static final Pattern OFFICE_TYPE = Pattern.compile("application/(epub|vnd\\.(openxmlformats|oasis))");
+    private static final int TYPE_BYTES = 1 << 20;
 
     @Override
     public String format() {
@@ -36,13 +44,18 @@ public final class DocumentReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Other files",
-                "any archive or folder",
-                "name, size and type of every unrecognised file; up to 100,000 characters of text from web"
-                        + " pages, office documents, JSON and plain text",
-                "the contents of PDFs and other files without plain text; password, cookie and key files");
+                "Documents and other files",
+                "PDF, office, EPUB and text files, and any other file in an archive or folder",
+                "name, size and type; up to 100,000 characters of text from web pages, office documents, JSON and plain"
+                        + " text; the text of PDFs is extracted after the import",
+                "the contents of binary files; password, cookie and key files");
     }
 
     @Override
@@ -64,6 +77,50 @@ public final class DocumentReader implements FormatReader {
     @Override
     public int certainty(ContentHead head) {
         return 0;
+    }
+
+    /** A text under a name such as Records.json is a failed download rather than a document. */
+    @Override
+    public boolean isMeantFor(ContentHead head) {
+        boolean isNamed = OFFICE_NAME.matcher(head.name()).find();
+        if (head.latin1(4).equals("%PDF")
+                || isRtf(head)
+                || (isNamed && head.latin1(1024).contains("%PDF-"))) {
+            return true;
+        }
+        try {
+            if (ZippedDocument.matches(head)) {
+                var start = new ByteArrayInputStream(head.upTo(TYPE_BYTES));
+                return isNamed
+                        || OFFICE_TYPE
+                                .matcher(DocumentText.read(head, start).type())
+                                .lookingAt();
+            }
+            DocumentText text =
+                    DocumentText.read(new ContentHead(head.stream().readNBytes(FIRST_BYTES)), head.stream());
+            return switch (text.type()) {
+                case "application/x-ole-storage" -> isNamed;
+                case "text/plain", "text/csv" ->
+                    TEXT_NAME.matcher(head.name()).find()
+                            && !text.text().isEmpty()
+                            && !text.text().startsWith("#!")
+                            && !UnreadContent.isTimelineNotice(head);
+                default -> false;
+            };
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static boolean isRtf(ContentHead head) {
+        return head.latin1(5).equals("{\\rtf");
+    }
+
+    /** Whether a file is JSON, XML or HTML, and does not have the name of a document either. */
+    public static boolean isMarkup(ContentHead head) {
+        return (head.startsWith('{') || head.startsWith('[') || head.startsWith('<'))
+                && !isRtf(head)
+                && !OFFICE_NAME.matcher(head.name()).find();
     }
 
     @Override
@@ -104,13 +161,17 @@ public final class DocumentReader implements FormatReader {
 
     /** The ID of a file as a document. If its size is unknown, the ID is right only if the head is the whole file. */
     public static UUID computeId(String path, long size, ContentHead head) {
+        return identify(path, size, head).id();
+    }
+
+    /** The same as a record that has nothing but its key. */
+    public static ItemRecord identify(String path, long size, ContentHead head) {
         byte[] start = head.upTo(size < 0 ? ContentHead.LENGTH : FIRST_BYTES);
         return keyed(
                         path.substring(path.lastIndexOf('/') + 1),
                         size < 0 ? start.length : size,
                         Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES)))
-                .build()
-                .id();
+                .build();
     }
 
     private static ItemRecord.Builder keyed(String name, long size, byte[] first) {

@@ -76,6 +76,12 @@ public final class NetflixHistoryReader implements FormatReader {
                         .anyMatch(date -> date.seconds().isEmpty());
     }
 
+    /** Many tables have titles and dates. */
+    @Override
+    public boolean isMeantFor(ContentHead head) {
+        return false;
+    }
+
     @Override
     public Optional<String> whatIsMissing(ContentHead head) {
         CsvHead table = CsvHead.of(head).belowTitle();

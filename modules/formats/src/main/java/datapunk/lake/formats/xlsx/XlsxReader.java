@@ -6,7 +6,7 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.UnreadContent;
+import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.csvtrack.CsvTrackReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class XlsxReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        if (!UnreadContent.isOfficeDocument(head)) {
+        if (!ZippedDocument.matches(head)) {
             return 0;
         }
         byte[] bytes = head.upTo(Workbook.MAX_BYTES + 1);
@@ -64,7 +64,7 @@ public final class XlsxReader implements FormatReader {
 
     @Override
     public Optional<String> whatIsMissing(ContentHead head) {
-        if (!UnreadContent.isOfficeDocument(head)) {
+        if (!ZippedDocument.matches(head)) {
             return Optional.empty();
         }
         try (Workbook workbook = Workbook.open(head.upTo(Workbook.MAX_BYTES + 1))) {
@@ -78,6 +78,23 @@ public final class XlsxReader implements FormatReader {
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(unreadable(e));
+        }
+    }
+
+    @Override
+    public boolean isMeantFor(ContentHead head) {
+        if (!ZippedDocument.matches(head)) {
+            return false;
+        }
+        try (Workbook workbook = Workbook.open(head.upTo(Workbook.MAX_BYTES + 1))) {
+            for (Sheet sheet : workbook.sheets()) {
+                if (tables.isMeantFor(workbook.head(sheet))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException _) {
+            return false;
         }
     }
 

@@ -58,9 +58,9 @@ public final class RereadableFinder {
     }
 
     private boolean isReadable(OutdatedReading reading) {
+        ContentHead head = ContentHead.ofLatin1(reading.head()).named(reading.path());
         return reading.head().isEmpty()
-                || readers.find(ContentHead.ofLatin1(reading.head()).named(reading.path()))
-                        .isPresent();
+                || readers.find(head).or(() -> readers.findLastResort(head)).isPresent();
     }
 
     private List<RereadableImport> imports(OutdatedReadings outdated) {
