@@ -80,6 +80,11 @@ public record Location(
         return type.equals(MAILBOX) || type.equals(EMAIL);
     }
 
+    /** Whether it is a document. */
+    public boolean isDocument() {
+        return !isMail() && !isVisual() && !type.startsWith("audio/");
+    }
+
     /** Whether it is a photo or a video. */
     public boolean isVisual() {
         return type.startsWith("image/") || type.startsWith("video/");

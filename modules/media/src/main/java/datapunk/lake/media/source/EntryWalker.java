@@ -1,5 +1,7 @@
 package datapunk.lake.media.source;
 
+import datapunk.lake.formats.PeekableInputStream;
+import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.archive.ArchiveLimits;
 import datapunk.lake.formats.archive.EntryVisitor;
 import datapunk.lake.formats.archive.Packing;
@@ -12,14 +14,20 @@ import java.io.BufferedInputStream;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** Passes on every plain file in a file, through nested archives, always in the same order. */
+/** Passes on every plain file and office file in a file, through nested archives, always in the same order. */
 public final class EntryWalker {
+    /** Office files are numbered from here, because the stored numbers of plain files count their parts. */
+    public static final long FIRST_OFFICE_FILE = 1L << 40;
+
     private static final int SHORT_HEAD = 512;
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
     private static final int GZIP_BUFFER = 128 * 1024;
@@ -43,24 +51,32 @@ public final class EntryWalker {
 
     private final UnpackGuard guard;
     private final Visitor visitor;
+    private final Path folder;
     private long count;
+    private long zips = FIRST_OFFICE_FILE;
 
-    private EntryWalker(UnpackGuard guard, Visitor visitor) {
+    private EntryWalker(UnpackGuard guard, Path folder, Visitor visitor) {
+        this.folder = folder;
         this.guard = guard;
         this.visitor = visitor;
     }
 
-    /** Walks a file. Damage is skipped, because the import has reported it. */
-    public static void walk(Path path, Visitor visitor) throws IOException {
+    /** Walks a file, with temporary files in {@code folder}. Damage is skipped, because the import has reported it. */
+    public static void walk(Path path, Path folder, Visitor visitor) throws IOException {
         try (var file = SteadyFile.open(path)) {
-            var walker = new EntryWalker(new UnpackGuard(ArchiveLimits.DEFAULT, file.size()), visitor);
+            var walker = new EntryWalker(new UnpackGuard(ArchiveLimits.DEFAULT, file.size()), folder, visitor);
             Optional<Zip> zip = directory(file);
             if (zip.isPresent()) {
+                var whole = PeekableInputStream.of(file.stream());
+                var entry = new Entry(walker.zips++, "", file.size(), Optional.empty(), false);
+                if (ZippedDocument.matches(whole.head())) {
+                    visitor.visit(entry, whole);
+                }
                 zip.get().unpack(walker.guard, _ -> {}, walker.new Entries("", 1));
             } else {
                 walker.dispatch(new Entry(0, "", file.size(), Optional.empty(), false), file.stream(), 0);
             }
-        } catch (IOError e) {
+        } catch (IOError | UncheckedIOException e) {
             throw new IOException(e.getCause());
         }
     }
@@ -84,7 +100,9 @@ public final class EntryWalker {
             Packing packing = Packing.of(head, head.length);
             if (packing == Packing.NONE) {
                 visitor.visit(new Entry(count++, entry.path(), entry.bytes(), entry.zip(), entry.nested()), whole);
-            } else if (depth <= guard.limits().depth()) {
+            } else if (packing == Packing.ZIP) {
+                visitZip(entry, PeekableInputStream.of(whole), depth);
+            } else {
                 unpack(packing, entry.path(), whole, depth);
             }
         } catch (IOException _) {
@@ -92,7 +110,46 @@ public final class EntryWalker {
         }
     }
 
+    /** An office file is passed on whole and then in parts, because earlier versions stored its pictures as photos. */
+    private void visitZip(Entry entry, PeekableInputStream in, int depth) throws IOException {
+        long number = zips++;
+        if (!ZippedDocument.matches(in.head())) {
+            unpack(Packing.ZIP, entry.path(), in, depth);
+            return;
+        }
+        Path file = folder.resolve("office" + depth);
+        boolean isIntact = spool(in, file);
+        try (InputStream whole = Files.newInputStream(file);
+                InputStream parts = new BufferedInputStream(Files.newInputStream(file))) {
+            if (isIntact) {
+                visitor.visit(new Entry(number, entry.path(), Files.size(file), entry.zip(), entry.nested()), whole);
+            }
+            unpack(Packing.ZIP, entry.path(), parts, depth);
+        }
+    }
+
+    /** Returns whether all of it could be read. A failure to write ends the walk, because it is no damage. */
+    private static boolean spool(InputStream in, Path file) {
+        byte[] buffer = new byte[8192];
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (int length = 0; length >= 0; ) {
+                out.write(buffer, 0, length);
+                try {
+                    length = in.read(buffer);
+                } catch (IOException _) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void unpack(Packing packing, String path, InputStream in, int depth) throws IOException {
+        if (depth > guard.limits().depth()) {
+            return;
+        }
         if (packing != Packing.GZIP) {
             StreamUnpacker.unpack(packing, in, guard, new Entries(path.isEmpty() ? "" : path + "!/", depth + 1));
             return;

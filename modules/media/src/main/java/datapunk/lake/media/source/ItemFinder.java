@@ -7,6 +7,7 @@ import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.CountingInputStream;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.mail.EmlReader;
 import datapunk.lake.formats.mail.MboxReader;
 import datapunk.lake.formats.media.PhotoReader;
@@ -15,6 +16,7 @@ import datapunk.lake.formats.media.VideoReader;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.export.ExportLayout;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,11 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the photo, video, sound or emails in a plain file, with the readers of the import. Thread-safe. */
+/** Finds the photo, video, sound, document or emails in a file, with the readers of the import. Thread-safe. */
 public final class ItemFinder {
     private static final int SHORT_HEAD = 512;
+    private static final int KEY_HEAD = 4096;
 
     /** An item and its range in the file. */
     public record Found(ItemRecord record, String type, long start, long length) {}
@@ -60,6 +64,9 @@ public final class ItemFinder {
         }
         Optional<ReadOptions> chosen = reader.flatMap(one -> options.apply(one.format()));
         if (chosen.isEmpty()) {
+            if (options.apply("document").isPresent()) {
+                findDocument(peek(in, Math.min(capacity, KEY_HEAD)).named(path), in, bytes, found);
+            }
             return;
         }
         var ranges = new Ranges(reader.get().format(), found);
@@ -68,6 +75,17 @@ public final class ItemFinder {
             in.transferTo(OutputStream.nullOutputStream());
         }
         ranges.end(bytes < 0 ? read.get() : bytes);
+    }
+
+    /** Passes on what the file would be as a document. Only the stored item tells whether it is one, and its type. */
+    private static void findDocument(ContentHead head, InputStream in, long bytes, Consumer<Found> found)
+            throws IOException {
+        if (!DocumentReader.isMarkup(head)) {
+            long size = bytes < 0 ? in.transferTo(OutputStream.nullOutputStream()) : bytes;
+            Stream.of(head.name(), ExportLayout.unescapeName(head.name()))
+                    .distinct()
+                    .forEach(name -> found.accept(new Found(DocumentReader.identify(name, size, head), "", 0, size)));
+        }
     }
 
     private static ContentHead peek(PushbackInputStream in, int length) throws IOException {

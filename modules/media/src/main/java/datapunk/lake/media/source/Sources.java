@@ -128,7 +128,7 @@ public final class Sources {
         } catch (ZipException | EOFException _) {
             return false;
         }
-        return items.equals(List.of(location.item()));
+        return location.isDocument() ? items.contains(location.item()) : items.equals(List.of(location.item()));
     }
 
     private InputStream open(Location location) throws IOException {

@@ -15,11 +15,13 @@ import datapunk.lake.model.Texts;
 import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.LocalCopy;
+import datapunk.lake.objects.Scratch;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoredObject;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,9 +127,11 @@ final class ImportScan {
         UUID[] ids = found.stream().map(Source::id).toArray(UUID[]::new);
         Set<UUID> done =
                 Set.copyOf(catalogue.read("scan_done_sources", row -> row.getUUID(0), owner.shard(), importId, ids));
-        for (Source source : found) {
-            if (!done.contains(source.id())) {
-                scan(source);
+        try (Scratch scratch = workspace.scratch()) {
+            for (Source source : found) {
+                if (!done.contains(source.id())) {
+                    scan(source, scratch.path());
+                }
             }
         }
     }
@@ -151,11 +155,11 @@ final class ImportScan {
         }
     }
 
-    private void scan(Source source) throws IOException {
+    private void scan(Source source, Path folder) throws IOException {
         List<Line> lines = lines(source.name());
         var any = new AtomicBoolean();
         try (LocalCopy copy = workspace.sources().fetch(source)) {
-            EntryWalker.walk(copy.path(), (entry, content) -> {
+            EntryWalker.walk(copy.path(), folder, (entry, content) -> {
                 String path = entry.path().isEmpty() ? source.name() : source.name() + "!/" + entry.path();
                 finder.find(content, entry.bytes(), path, format -> options(lines, format, path), found -> {
                     any.set(true);

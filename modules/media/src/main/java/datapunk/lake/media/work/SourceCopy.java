@@ -9,6 +9,7 @@ import datapunk.lake.media.source.EntryWalker;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.Scratch;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,7 +39,7 @@ final class SourceCopy {
         PACKED,
         /** All files, because the source will be deleted. */
         SAVE,
-        /** Previews of photos and videos. */
+        /** Previews of photos and videos, and documents other than the text files of an archive or folder. */
         PREVIEWS,
         /** All files of a copy that holds deleted data. */
         REWRITE
@@ -57,14 +58,13 @@ final class SourceCopy {
     private final Owner owner;
     private final Source source;
     private final Mode mode;
-    private final Deque<Location> page = new ArrayDeque<>();
+    private final Remaining plainFiles = new Remaining(0, EntryWalker.FIRST_OFFICE_FILE);
+    private final Remaining officeFiles = new Remaining(EntryWalker.FIRST_OFFICE_FILE, Long.MAX_VALUE);
     private final List<String> failed = new ArrayList<>();
     private final List<String> imperfect = new ArrayList<>();
     private final List<UUID> unerased = new ArrayList<>();
     private final byte[] buffer = new byte[BUFFER];
     private Set<UUID> redacted = Set.of();
-    private @Nullable Location last;
-    private boolean exhausted;
 
     SourceCopy(Workspace workspace, Owner owner, Source source, Mode mode) {
         this.workspace = workspace;
@@ -74,16 +74,25 @@ final class SourceCopy {
     }
 
     Result run() throws IOException {
-        if (peek() == null) {
+        if (plainFiles.peek() == null && officeFiles.peek() == null) {
             return new Result(List.of(), List.of(), false);
         }
         redacted = workspace.redactedInCopies(owner);
         try (var writer = new CopyWriter(workspace, owner);
                 Scratch scratch = workspace.scratch();
                 LocalCopy local = workspace.sources().fetch(source)) {
-            EntryWalker.walk(
-                    local.path(), (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
-            skipBefore(Long.MAX_VALUE);
+            if (source.origin() == Source.Origin.COPY) {
+                try (var content = new BufferedInputStream(Files.newInputStream(local.path()))) {
+                    copyEntry(0, content, scratch.path(), writer);
+                }
+            } else {
+                EntryWalker.walk(
+                        local.path(),
+                        scratch.path(),
+                        (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
+            }
+            plainFiles.skipBefore(Long.MAX_VALUE);
+            officeFiles.skipBefore(Long.MAX_VALUE);
             writer.flush();
             if (!unerased.isEmpty()) {
                 workspace.catalogue().write("copy_unerased", owner.shard(), unerased.toArray(UUID[]::new));
@@ -94,29 +103,44 @@ final class SourceCopy {
         }
     }
 
-    private @Nullable Location peek() {
-        if (page.isEmpty() && !exhausted) {
-            page.addAll(workspace
-                    .catalogue()
-                    .read(
-                            "copy_page",
-                            Location::of,
-                            owner.shard(),
-                            source.id(),
-                            last == null ? -1 : last.entry(),
-                            last == null ? -1 : last.start(),
-                            mode == Mode.PACKED,
-                            mode == Mode.REWRITE));
-            last = page.peekLast();
-            exhausted = page.isEmpty();
-        }
-        return page.peekFirst();
-    }
+    /** The locations in a range of entries that are still to be copied, in the order of the walk. */
+    private final class Remaining {
+        private final Deque<Location> page = new ArrayDeque<>();
+        private final long first;
+        private final long end;
+        private @Nullable Location last;
+        private boolean exhausted;
 
-    /** Gives up the locations that the walk has passed, because their entry is damaged. */
-    private void skipBefore(long entry) {
-        for (Location next = peek(); next != null && next.entry() < entry; next = peek()) {
-            fail(page.removeFirst());
+        Remaining(long first, long end) {
+            this.first = first;
+            this.end = end;
+        }
+
+        private @Nullable Location peek() {
+            if (page.isEmpty() && !exhausted) {
+                page.addAll(workspace
+                        .catalogue()
+                        .read(
+                                "copy_page",
+                                Location::of,
+                                owner.shard(),
+                                source.id(),
+                                last == null ? first : last.entry(),
+                                last == null ? -1 : last.start(),
+                                mode == Mode.PACKED,
+                                mode == Mode.REWRITE));
+                page.removeIf(location -> location.entry() >= end);
+                last = page.peekLast();
+                exhausted = page.isEmpty();
+            }
+            return page.peekFirst();
+        }
+
+        /** Gives up the locations that the walk has passed, because their entry is damaged. */
+        private void skipBefore(long entry) {
+            for (Location next = peek(); next != null && next.entry() < entry; next = peek()) {
+                fail(page.removeFirst());
+            }
         }
     }
 
@@ -129,18 +153,24 @@ final class SourceCopy {
 
     /** Only a failure to read is an {@link IOException}, which the walk takes for damage. */
     private void copyEntry(long entry, InputStream content, Path folder, CopyWriter writer) throws IOException {
-        skipBefore(entry);
+        Remaining remaining = entry < EntryWalker.FIRST_OFFICE_FILE ? plainFiles : officeFiles;
+        remaining.skipBefore(entry);
         long position = 0;
-        for (Location next = peek(); next != null && next.entry() == entry; next = peek()) {
-            if (mode != Mode.PREVIEWS || next.isVisual()) {
+        for (Location next = remaining.peek(); next != null && next.entry() == entry; next = remaining.peek()) {
+            if (mode != Mode.PREVIEWS || next.isVisual() || isAlwaysSaved(next)) {
                 content.skipNBytes(next.start() - position);
                 Path file = folder.resolve("file");
                 extract(content, next, file);
                 position = next.start() + next.length();
                 store(next, file, writer);
             }
-            page.removeFirst();
+            remaining.page.removeFirst();
         }
+    }
+
+    private static boolean isAlwaysSaved(Location location) {
+        return location.isDocument()
+                && !(location.type().startsWith("text/") && location.where().contains("/"));
     }
 
     private void extract(InputStream content, Location location, Path file) throws IOException {
@@ -178,7 +208,7 @@ final class SourceCopy {
         try {
             if (location.isMail()) {
                 writer.addMail(location, file);
-            } else if (mode == Mode.PREVIEWS) {
+            } else if (mode == Mode.PREVIEWS && location.isVisual()) {
                 Optional<Path> preview = preview(location, file);
                 if (preview.isPresent()) {
                     writer.addPreview(location, preview.get());

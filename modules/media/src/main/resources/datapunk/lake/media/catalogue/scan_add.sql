@@ -7,7 +7,8 @@ with source as (
     on conflict (shard_key, id) do update set scanned_by = excluded.scanned_by
 ), found as (
     select distinct on (f.item, f.source, f.digest, case when f.digest is not null then i.t end)
-           f.*, s.id::int as stream, i.t as stored
+           f.*, s.id::int as stream, i.t as stored,
+           coalesce(d.type, f.type) as stored_type
     from jsonb_to_recordset($3::jsonb) f(
             item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
             zip_offset bigint, zip_bytes bigint, zip_crc bigint, feed text, kind text, t timestamptz, digest uuid)
@@ -20,6 +21,16 @@ with source as (
           and t between f.t - interval '27 hours' and f.t + interval '27 hours' and isfinite(f.t)
         limit 1
     ) i
+    left join lateral (
+        select document_file_type(v.title, v.attributes) as type
+        from (select title, attributes from item_shown($1, s.id::int, f.t, f.item)
+              union all
+              select title, attributes from hidden_item
+              where shard_key = $1 and stream = s.id::int and t = f.t and id = f.item) v
+        where f.feed = 'document'
+        limit 1
+    ) d on true
+    where f.feed <> 'document' or d.type is not null
     order by f.item, f.source, f.digest, case when f.digest is not null then i.t end, f.entry, f.start
 ), outdated as (
     -- An email's range under its former ID, and a copy that may hold another email with the same ID.
@@ -39,7 +50,7 @@ with source as (
 )
 insert into media_file (
     shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc, digest)
-select $1, f.stream, f.stored, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
+select $1, f.stream, f.stored, f.item, f.source, f.stored_type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
        f.zip_bytes, f.zip_crc, f.digest
 from found f
 -- One location is enough for what a source has several times.
@@ -48,5 +59,6 @@ where (select true from media_file o
          and (f.digest is null or o.digest = f.digest and o.t = f.stored)
        limit 1) is null
 on conflict (shard_key, item, source, entry, start) do update
-set t = excluded.t, digest = excluded.digest, settled = media_file.settled and excluded.digest is null
-where (media_file.t, media_file.digest) is distinct from (excluded.t, excluded.digest)
+set t = excluded.t, digest = excluded.digest, type = excluded.type,
+    settled = media_file.settled and excluded.digest is null
+where (media_file.t, media_file.digest, media_file.type) is distinct from (excluded.t, excluded.digest, excluded.type)

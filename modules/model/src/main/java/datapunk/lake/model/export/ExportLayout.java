@@ -1,6 +1,8 @@
 package datapunk.lake.model.export;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The names in exports; see {@code docs/using/export.md}. Every later release must read every earlier version. */
 public final class ExportLayout {
@@ -39,5 +41,21 @@ public final class ExportLayout {
             "source",
             "device_name");
 
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}\\\\:*?\"<>|]");
+    private static final Pattern ESCAPED = Pattern.compile("%([01][0-9A-F]|2[2A]|3[ACEF]|5C|7[CF])");
+
     private ExportLayout() {}
+
+    /** Escapes what some systems forbid in a file name. It can be undone, because a document's ID depends on its name. */
+    public static String escapeName(String name) {
+        return UNSAFE.matcher(name)
+                .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+    }
+
+    /** Undoes {@link #escapeName}. */
+    public static String unescapeName(String name) {
+        return ESCAPED.matcher(name)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
+    }
 }

@@ -80,7 +80,8 @@ public final class Schema {
             "V065_item_versions",
             "V066_video_thumbnails",
             "V067_background_items",
-            "V068_sender_names");
+            "V068_sender_names",
+            "V069_document_files");
 
     private Schema() {}
 

@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the originals to an export: each upload without deleted data as it is, and then one by one the photos, videos,
- * sounds and emails that are in no such upload. Whatever is left out is listed with its reason.
+ * sounds, documents and emails that are in no such upload. Whatever is left out is listed with its reason.
  */
 final class ArchiveOriginals {
-    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}\\\\:*?\"<>|]");
+
     private static final Pattern COMPRESSED =
             Pattern.compile("(?i)\\.(zip|t?gz|kmz|jpe?g|png|gif|webp|hei[cf]|avif|mp[34]|m4[av]|mov|3gp|mkv|webm)$");
     private static final DateTimeFormatter SEPARATOR = DateTimeFormatter.ofPattern(
@@ -86,7 +86,7 @@ final class ArchiveOriginals {
             throw new Fault(
                             Fault.Category.CAPACITY,
                             "media-pending",
-                            "The lake is still looking for the photos and emails of an import. Try again when that has"
+                            "The lake is still looking for the photos, documents and emails of an import. Try again when that has"
                                     + " finished, or export without originals.")
                     .exception();
         }
@@ -221,7 +221,7 @@ final class ArchiveOriginals {
         String name = Stream.of(
                         path.substring(Math.max(0, path.length() - MAX_NAME)).split("!?/"))
                 .filter(part -> !part.isEmpty())
-                .map(part -> part.matches("[. ]+") ? "_" : UNSAFE.matcher(part).replaceAll("_"))
+                .map(part -> part.matches("[. ]+") ? "_" : ExportLayout.escapeName(part))
                 .collect(Collectors.joining("/"));
         return name.isEmpty() ? "_" : new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }

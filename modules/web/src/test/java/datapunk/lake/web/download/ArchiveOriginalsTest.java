@@ -12,8 +12,8 @@ class ArchiveOriginalsTest {
                         "Album/Größe 1.jpg", "Album/Größe 1.jpg",
                         "../../etc/passwd", "_/_/etc/passwd",
                         "/a//b", "a/b",
-                        "C:\\x\\..\\y", "C__x_.._y",
-                        "in.zip!/a\nb?.jpg", "in.zip/a_b_.jpg",
+                        "C:\\x\\..\\y", "C%3A%5Cx%5C..%5Cy",
+                        "in.zip!/a\nb?.jpg", "in.zip/a%0Ab%3F.jpg",
                         "/", "_")
                 .forEach((path, safe) -> assertEquals(safe, ArchiveOriginals.safeName(path)));
     }
