@@ -20,6 +20,7 @@ import datapunk.lake.app.cli.imports.UndoCommand;
 import datapunk.lake.app.cli.imports.WatchCommand;
 import datapunk.lake.app.cli.index.IndexCommand;
 import datapunk.lake.app.cli.items.ItemsCommand;
+import datapunk.lake.app.cli.media.DocumentsCommand;
 import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
@@ -80,6 +81,7 @@ import picocli.CommandLine.ScopeType;
             ShardCommand.class,
             CacheCommand.class,
             MediaCommand.class,
+            DocumentsCommand.class,
             IndexCommand.class,
             AlertsCommand.class,
             LogsCommand.class,

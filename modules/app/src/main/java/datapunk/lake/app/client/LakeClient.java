@@ -282,6 +282,15 @@ public final class LakeClient implements AutoCloseable {
         return LiveConnection.open(http, base.resolve("/ws"), credentials, listener);
     }
 
+    JsonObject get(String path, JsonObject parameters) {
+        String query = parameters.stream()
+                .filter(parameter -> parameter.getValue() != null)
+                .map(parameter ->
+                        parameter.getKey() + "=" + encoded(parameter.getValue().toString()))
+                .collect(Collectors.joining("&"));
+        return send("GET", path + "?" + query, null);
+    }
+
     JsonObject send(String method, String path, @Nullable JsonObject body) {
         return json(download(method, path, body));
     }

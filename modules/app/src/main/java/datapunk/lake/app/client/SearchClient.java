@@ -6,19 +6,18 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The requests for searching and for read-only API keys. */
 public record SearchClient(LakeClient lake) {
 
     /** The most played artists, tracks and shows. Parameters that are null are left out. */
     public JsonObject listening(JsonObject parameters) {
-        return get("/api/listening", parameters);
+        return lake.get("/api/listening", parameters);
     }
 
     /** A page of the people of all sources. */
     public JsonObject listPeople(JsonObject parameters) {
-        return get("/api/people", parameters.copy().put("linked", true));
+        return lake.get("/api/people", parameters.copy().put("linked", true));
     }
 
     /** The aliases of the person with this ID or name. */
@@ -28,16 +27,7 @@ public record SearchClient(LakeClient lake) {
 
     /** The same with the dates and counts of the person's records. */
     public JsonObject readHistory(String person, ZoneId zone) {
-        return get("/api/people/" + LakeClient.encoded(person) + "/history", JsonObject.of("zone", zone.getId()));
-    }
-
-    private JsonObject get(String path, JsonObject parameters) {
-        String query = parameters.stream()
-                .filter(parameter -> parameter.getValue() != null)
-                .map(parameter -> parameter.getKey() + "="
-                        + LakeClient.encoded(parameter.getValue().toString()))
-                .collect(Collectors.joining("&"));
-        return lake.send("GET", path + "?" + query, null);
+        return lake.get("/api/people/" + LakeClient.encoded(person) + "/history", JsonObject.of("zone", zone.getId()));
     }
 
     /** One page of results for the parameters of {@code /api/search}. */

@@ -47,6 +47,12 @@ public final class SearchPrinter {
                     result.getString("person", ""),
                     join(", ", result.getString("town", ""), result.getString("country", ""))));
             highlighted(result.getString("title"), result.getJsonArray("title_highlights"));
+            if (result.getValue("document") instanceof JsonObject document) {
+                String number = document.getValue("page") == null ? "" : ", page " + document.getValue("page");
+                String id = document.getString("id");
+                String ownId = id.equals(result.getString("id")) ? "" : " (ID " + id + ")";
+                out.say(INDENT + "In " + document.getString("name") + number + ownId);
+            }
             highlighted(result.getString("snippet"), result.getJsonArray("highlights"));
             out.say(INDENT + "ID " + result.getString("id"));
             out.say("");

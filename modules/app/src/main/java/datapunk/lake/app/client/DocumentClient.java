@@ -1,0 +1,36 @@
+package datapunk.lake.app.client;
+
+import io.vertx.core.json.JsonObject;
+import java.io.InputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The requests about documents. */
+public record DocumentClient(LakeClient lake) {
+    /** Lists a page of documents. Parameters that are null are left out. */
+    public JsonObject list(JsonObject parameters) {
+        return lake.get("/api/documents", parameters);
+    }
+
+    /** Reads a document with its text. */
+    public JsonObject read(String id) {
+        return lake.send("GET", "/api/documents/" + LakeClient.encoded(id), null);
+    }
+
+    /** Starts to download a document. The caller closes the stream. */
+    public InputStream open(String id) {
+        return lake.open("/api/documents/" + LakeClient.encoded(id) + "/original")
+                .body();
+    }
+
+    /** Reads the progress of text extraction. */
+    public JsonObject readStatus() {
+        return lake.send("GET", "/api/documents/status", null);
+    }
+
+    /** Switches text recognition, and returns the status. Without languages, the current ones are kept. */
+    public JsonObject setOcr(boolean enabled, @Nullable List<String> languages) {
+        JsonObject body = JsonObject.of("enabled", enabled);
+        return lake.send("PUT", "/api/documents/ocr", languages == null ? body : body.put("languages", languages));
+    }
+}
