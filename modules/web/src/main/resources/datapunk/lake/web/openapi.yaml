@@ -8669,6 +8669,7 @@ components:
               name: {type: [string, 'null']}
               type: {type: [string, 'null'], description: 'A MIME type, or `image`, `video`, `audio`, `sticker` or `file`.'}
               bytes: {type: [integer, 'null'], format: int64}
+              document: {type: string, description: 'Its ID for `/api/documents`, if it was imported as a document. Only pages of messages look for it.'}
               file:
                 type: [object, 'null']
                 description: The imported photo, video or sound. Only pages of messages look for it.

@@ -81,7 +81,8 @@ record ChatMessage(
                 .put(
                         "attachments",
                         new JsonArray(attachments().stream()
-                                .map(one -> one.json().put("file", files.get(one)))
+                                .map(one ->
+                                        one.json().putNull("file").mergeIn(files.getOrDefault(one, JsonObject.of())))
                                 .toList()));
     }
 

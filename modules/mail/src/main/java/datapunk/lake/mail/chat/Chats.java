@@ -189,7 +189,7 @@ public final class Chats {
                 .toList();
         List<ChatMessage> messages = shown.stream().map(Placed::message).toList();
         AddressBook contacts = people.readAddressBook(owner);
-        var files = AttachedFiles.find(queries, owner, messages);
+        var files = AttachedFiles.find(queries, owner, request.conversation(), messages);
         return new JsonObject()
                 .put(
                         "messages",
