@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 
-/** Answers {@link IngestApi#FIND_SECRETS} with the rules that mask imported records. */
+/** Answers {@link IngestApi#FIND_SECRETS} and {@link IngestApi#MASK} with the rules that mask imported records. */
 final class SecretVerticle extends VerticleBase {
     private final Bus bus;
     private final boolean enabled;
@@ -18,6 +18,14 @@ final class SecretVerticle extends VerticleBase {
     SecretVerticle(Bus bus, boolean enabled) {
         this.bus = bus;
         this.enabled = enabled;
+    }
+
+    private IngestApi.MaskedTexts mask(IngestApi.FindSecrets request) {
+        return new IngestApi.MaskedTexts(
+                request.texts().stream()
+                        .map(text -> enabled ? SecretFilter.mask(text) : text.text())
+                        .toList(),
+                SecretFilter.version(enabled));
     }
 
     @Override
@@ -29,6 +37,7 @@ final class SecretVerticle extends VerticleBase {
                                 .map(text -> enabled ? SecretFilter.find(text) : List.<TextRange>of())
                                 .toList()),
                         false));
+        bus.answer(IngestApi.MASK, request -> vertx.executeBlocking(() -> mask(request), false));
         return Future.succeededFuture();
     }
 }

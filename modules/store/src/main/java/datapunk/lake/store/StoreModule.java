@@ -13,6 +13,7 @@ import datapunk.lake.store.consumer.IndexVerticle;
 import datapunk.lake.store.event.EventVerticle;
 import datapunk.lake.store.export.ExportVerticle;
 import datapunk.lake.store.family.FamilyVerticle;
+import datapunk.lake.store.feed.DocumentTextVerticle;
 import datapunk.lake.store.feed.FeedVerticle;
 import datapunk.lake.store.geofence.GeofenceVerticle;
 import datapunk.lake.store.indexes.StoreIndexesVerticle;
@@ -103,6 +104,7 @@ public final class StoreModule implements LakeModule {
         var changes = new ChangeLogVerticle(bus, new ChangeLog(changeLogPool), subscriber);
         var journals =
                 new JournalWriter(vertx, database.writers(JournalWriter.THREADS), config.hints(), changes::publish);
+        var writing = new RemovalVerticle.Writing(connections, threads, config.hints(), changes::publish);
         return bus.startup()
                 .retry(this::prepareSchema)
                 .compose(done -> vertx.deployVerticle(new StoreVerticle(
@@ -123,11 +125,8 @@ public final class StoreModule implements LakeModule {
                 .compose(id ->
                         vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new RemovalVerticle(
-                        bus,
-                        queryPool,
-                        new RemovalVerticle.Writing(connections, threads, config.hints(), changes::publish))))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(new RemovalVerticle(bus, queryPool, writing)))
+                .compose(id -> deploy(new DocumentTextVerticle(bus, writing)))
                 .compose(id -> vertx.deployVerticle(
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))
                 .onSuccess(deployments::add)

@@ -47,6 +47,7 @@ class SearchVerticleTest {
                     Optional.of(LocalDate.parse("2019-04-04")),
                     new SearchHit.Text("Your hotel", List.of(new SearchHit.Range(5, 10))),
                     new SearchHit.Text("", List.of()),
+                    Optional.empty(),
                     "Maren",
                     new SearchHit.Where("Tokyo", "JP", ""),
                     SearchHit.Match.BOTH,

@@ -66,6 +66,9 @@ public final class IngestApi {
     public static final Call<FindSecrets, FoundSecrets> FIND_SECRETS =
             new Call<>("ingest.secrets.find", Duration.ofSeconds(30));
 
+    /** Masks texts that are about to be stored, unless masking is off. */
+    public static final Call<FindSecrets, MaskedTexts> MASK = new Call<>("ingest.secrets.mask", Duration.ofMinutes(1));
+
     /** Progress of running imports, at most five times a second for each. */
     public static final Topic<ImportProgress> PROGRESSED = new Topic<>("ingest.import.progressed");
 
@@ -267,6 +270,9 @@ public final class IngestApi {
             ranges = List.copyOf(ranges);
         }
     }
+
+    /** Texts without secrets, and the version of the rules, which is 0 if masking is off. */
+    public record MaskedTexts(List<String> texts, int version) implements BusMessage {}
 
     /** A part of a text in UTF-16 code units; {@code to} is exclusive. */
     public record TextRange(int from, int to) {}

@@ -3,6 +3,7 @@ package datapunk.lake.bus.search;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.kind.KindGroup;
@@ -38,7 +39,13 @@ public final class SearchApi {
 
     /** A record, with the fields of {@link SearchHit}. */
     public record FoundRecord(
-            String id, String kind, String source, Optional<Instant> time, Texts texts, boolean isCancelled)
+            String id,
+            String kind,
+            String source,
+            Optional<Instant> time,
+            Texts texts,
+            List<FeedItem.FileText> files,
+            boolean isCancelled)
             implements BusMessage {}
 
     /** Requests the visits to a place, which is named as in {@link SearchRequest.Filters}. */

@@ -1,6 +1,7 @@
 package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.json.JsonField;
+import datapunk.lake.bus.media.DocumentId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -24,10 +25,17 @@ public record SearchHit(
         Optional<LocalDate> date,
         @JsonField(hidden = true) Text title,
         @JsonField(hidden = true) Text snippet,
+        @JsonField(omitEmpty = true) Optional<Document> document,
         @JsonField(omitEmpty = true) String person,
         @JsonField(inline = true) Where where,
         Match match,
         @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled) {
+
+    /** The document or attachment that the snippet is from, with the page if it has pages. */
+    public record Document(
+            DocumentId id,
+            String name,
+            @JsonField(omitEmpty = true) Optional<Integer> page) {}
 
     /** Why it was found. */
     public enum Match {

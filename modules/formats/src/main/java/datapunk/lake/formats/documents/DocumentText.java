@@ -24,9 +24,9 @@ import org.jsoup.Jsoup;
  * @param text its text, at most {@link #LONGEST} characters; empty where that is not easy to get
  * @param isSecret whether it holds nothing but passwords, keys or the like, so that its text is left out
  */
-record DocumentText(String type, String text, boolean isSecret) {
+public record DocumentText(String type, String text, boolean isSecret) {
     /** Most characters. */
-    static final int LONGEST = 100_000;
+    public static final int LONGEST = 100_000;
 
     /** Enough for {@link #LONGEST} characters of any alphabet. */
     private static final int TEXT_BYTES = 4 * LONGEST;
@@ -37,7 +37,7 @@ record DocumentText(String type, String text, boolean isSecret) {
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
     /** Reads as much of a file as its text needs. @param head how it begins */
-    static DocumentText read(ContentHead head, InputStream in) throws IOException {
+    public static DocumentText read(ContentHead head, InputStream in) throws IOException {
         Optional<String> known = UnreadContent.type(head);
         if (known.isPresent()) {
             return new DocumentText(known.get(), "", false);
@@ -72,6 +72,9 @@ record DocumentText(String type, String text, boolean isSecret) {
     }
 
     private static String type(ContentHead head) {
+        if (head.latin1(5).equals("{\\rtf")) {
+            return "application/rtf";
+        }
         if (head.startsWith('{') || head.startsWith('[')) {
             return "application/json";
         }

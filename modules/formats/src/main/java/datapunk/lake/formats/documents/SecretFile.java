@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Recognises files that hold nothing but passwords, cookies, keys or the entries of web forms. */
-final class SecretFile {
+public final class SecretFile {
     private static final int HEAD = 1 << 16;
 
     /** What only stands in such files, in lower case. */
@@ -32,7 +32,7 @@ final class SecretFile {
     private SecretFile() {}
 
     /** Whether a text is that of such a file. @param bytes the text in UTF-8 */
-    static boolean isSecret(byte[] bytes) {
+    public static boolean isSecret(byte[] bytes) {
         byte[] begin = bytes.length > HEAD ? Arrays.copyOf(bytes, HEAD) : bytes;
         var head = new ContentHead(begin);
         JsonOutline json = JsonOutline.of(head);
@@ -47,8 +47,12 @@ final class SecretFile {
                 || json.names().containsAll(COOKIE)) {
             return true;
         }
-        String text = new String(begin, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
-        return SIGNS.stream().anyMatch(text::contains) || isTableOfPasswords(CsvHead.of(head));
+        return hasKeys(new String(begin, StandardCharsets.UTF_8)) || isTableOfPasswords(CsvHead.of(head));
+    }
+
+    /** Whether a text has the signs of a file with keys or cookies. */
+    public static boolean hasKeys(String text) {
+        return SIGNS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
     }
 
     private static boolean isTableOfPasswords(CsvHead table) {

@@ -48,6 +48,11 @@ public final class SecretFilter {
         return masks.ranges();
     }
 
+    /** Masks a text like the body of an item. */
+    public static String mask(TitledText titled) {
+        return SecretMask.body(titled.title(), titled.text());
+    }
+
     /** The number of values masked since the last call. */
     public long takeCount() {
         long count = masked;

@@ -7,6 +7,7 @@ import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.Future;
@@ -73,7 +74,7 @@ public final class SearchTools {
             "Read a record",
             """
             Read the whole text of one email, note, document or other record, with its people and links. If the result \
-            has next_offset, the text continues.""",
+            has next_offset, the text continues. It includes the text of attachments, with page numbers.""",
             Tool.ANY_KIND,
             new InputSchema()
                     .text("id", "The id of a search result, or of an item of get_day.")
@@ -167,7 +168,7 @@ public final class SearchTools {
         Results.putList(result, "people", found.texts().people(), Results::clip);
         Results.putList(result, "links", found.texts().links(), Results::clip);
 
-        String text = found.texts().body();
+        String text = joinTexts(found);
         int length = text.codePointCount(0, text.length());
         int from = Math.min(arguments.integer("offset", 0), length);
         int to = Math.min(from + PAGE_CHARACTERS, length);
@@ -176,6 +177,21 @@ public final class SearchTools {
             result.put("next_offset", to);
         }
         return result.put("text", text.substring(text.offsetByCodePoints(0, from), text.offsetByCodePoints(0, to)));
+    }
+
+    private static String joinTexts(SearchApi.FoundRecord found) {
+        var text = new StringBuilder(found.texts().body());
+        for (FeedItem.FileText file : found.files()) {
+            text.append(text.isEmpty() ? "" : "\n\n")
+                    .append(file.number() == 0 ? "" : "[Attachment: " + file.name() + "]\n");
+            List<String> pages = file.splitPages();
+            for (int i = 0; i < pages.size(); i++) {
+                text.append(file.hasPages() ? "[Page " + (i + 1) + "]\n" : "")
+                        .append(pages.get(i))
+                        .append('\n');
+            }
+        }
+        return text.toString();
     }
 
     private static JsonObject hit(SearchHit hit, ZoneId zone) {
@@ -187,6 +203,10 @@ public final class SearchTools {
             result.put("cancelled", true);
         }
         Results.putText(result, "snippet", hit.snippet().value());
+        hit.document().ifPresent(document -> {
+            Results.putText(result, "attachment", document.id().number() == 0 ? "" : document.name());
+            document.page().ifPresent(page -> result.put("page", page));
+        });
         Results.putText(result, "person", hit.person());
         Results.putText(result, "town", hit.where().town());
         Results.putText(result, "country", hit.where().country());

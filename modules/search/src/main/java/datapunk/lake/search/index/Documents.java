@@ -103,6 +103,12 @@ public final class Documents {
         if (item.kind().isInConversation()) {
             return EmbeddingText.ofChat(item.texts().body());
         }
+        if (!item.files().isEmpty()) {
+            return EmbeddingText.ofFile(
+                    item.texts(),
+                    item.kind() == ObservationKind.MESSAGE,
+                    item.files().getFirst().text());
+        }
         boolean isProse = switch (item.kind()) {
             case MESSAGE, POST, NOTE, EVENT, TASK, DOCUMENT, WEB_VISIT, SEARCH, WATCH, PURCHASE, APP_USE -> true;
             case MEDIA, WORKOUT -> !item.texts().body().isEmpty();
@@ -140,6 +146,7 @@ public final class Documents {
         tokens.add(isChat ? "" : texts.title(), Role.TITLE);
         int title = tokens.size();
         tokens.add(texts.body(), Role.OTHER);
+        item.files().forEach(file -> tokens.add(file.text(), Role.OTHER));
         Language language = language(title, tokens.size());
         language = language == Language.UNKNOWN ? language(0, title) : language;
         tokens.add(item.labels(), Role.OTHER);

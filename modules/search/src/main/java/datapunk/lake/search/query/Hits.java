@@ -60,17 +60,18 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
         String link =
                 texts.links().isEmpty() ? "" : Documents.address(texts.links().getFirst());
         String placeId = snapshot.derived(doc).map(Derived::placeId).orElse("");
+        var id = new ResultId(
+                time.map(Instant::toEpochMilli).orElse(start), item.key().id());
+        Passage passage = Passage.choose(item, id.toItemId(), highlighter, snippetSources(item, link));
         return new SearchHit(
-                new ResultId(
-                                time.map(Instant::toEpochMilli).orElse(start),
-                                item.key().id())
-                        .text(),
+                id.text(),
                 Kinds.code(Kinds.of(item)),
                 item.feed(),
                 time,
                 time.map(instant -> instant.atZone(local).toLocalDate()),
                 highlighter.mark(texts.title()),
-                highlighter.snippet(snippetSources(item, link)),
+                passage.text(),
+                passage.document(),
                 texts.people().isEmpty() ? "" : texts.people().getFirst(),
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
                 match,

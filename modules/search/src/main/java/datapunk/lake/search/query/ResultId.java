@@ -25,7 +25,11 @@ record ResultId(long time, UUID item) {
     }
 
     String text() {
-        return new ItemId(time == FeedItem.NO_TIME ? ItemId.NO_TIME : time, item).text();
+        return toItemId().text();
+    }
+
+    ItemId toItemId() {
+        return new ItemId(time == FeedItem.NO_TIME ? ItemId.NO_TIME : time, item);
     }
 
     /** Its record; fault {@code record-unknown} if that is gone or not visible. */

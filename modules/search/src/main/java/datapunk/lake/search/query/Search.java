@@ -118,6 +118,7 @@ public final class Search {
                 hit.source(),
                 hit.time(),
                 found.record().texts(),
+                found.record().files(),
                 hit.isCancelled());
     }
 

@@ -73,6 +73,7 @@ final class WordQuery {
         for (Part part : query.parts()) {
             if (part.isPlain()) {
                 addWords(part, part.end() == query.query().length(), words);
+                preferWholeNumber(part.value());
             } else {
                 require(part);
             }
@@ -103,6 +104,15 @@ final class WordQuery {
     /** The photos whose own position is in the area with this normalised name. */
     static Query photosIn(String area) {
         return new TermQuery(new Term(Documents.AREAS, area));
+    }
+
+    /** The parts of a number such as INV/2023/03/0008 are common, but not in this order. */
+    private void preferWholeNumber(String word) {
+        if (optional.size() < SHORT_QUERY_WORDS
+                && word.chars().anyMatch(Character::isDigit)
+                && Tokens.sequence(word).size() > 1) {
+            optional.add(phrase(Documents.WORDS, word));
+        }
     }
 
     private void addOperator(ParsedQuery query, String type, Function<String, Query> matching) {

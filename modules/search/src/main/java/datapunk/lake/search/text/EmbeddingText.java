@@ -30,6 +30,11 @@ public final class EmbeddingText {
         return cut((cut(texts.title()) + "\n" + cut(body)).strip());
     }
 
+    /** The same, followed by the beginning of a file's text. */
+    public static String ofFile(Texts texts, boolean isMessage, String file) {
+        return cut((of(texts, isMessage) + "\n" + cut(file).replace('\f', '\n')).strip());
+    }
+
     /** The first eight bytes of the text's SHA-256, or {@link #NONE} if it is empty. */
     public static long hash(String text) {
         return text.isEmpty()

@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.SearchHit.Range;
 import datapunk.lake.bus.search.SearchHit.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.lucene.util.BytesRef;
@@ -16,6 +17,7 @@ public final class Highlighter {
     /** A long text is examined in parts of this length, until one has a match. */
     private static final int PART_CHARS = 4_000;
 
+    private static final int FURTHER_CHARS = 200_000;
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cc}\\p{Z}]+");
 
     private final Set<BytesRef> stems;
@@ -50,6 +52,37 @@ public final class Highlighter {
         String start = part(text, 0, SNIPPET_CHARS + LEAD_CHARS);
         boolean isEnough = start.length() > SNIPPET_CHARS + 1 || text.length() <= SNIPPET_CHARS;
         return passage(isEnough ? start : part(text, 0, PART_CHARS), List.of(), false, text.length() > PART_CHARS);
+    }
+
+    /** A passage, and the position of its text in a list. */
+    public record Best(int index, Text passage) {}
+
+    /** Finds the first passage with most words of the query. The search ends some way after the last improvement. */
+    public Optional<Best> findBest(List<String> texts) {
+        Best best = null;
+        long most = 0;
+        long charsLeft = Long.MAX_VALUE;
+        for (int i = 0; i < texts.size() && hasWords(); i++) {
+            String text = texts.get(i);
+            for (int from = 0;
+                    from < text.length() && charsLeft > 0;
+                    from = boundary(text, from + PART_CHARS - SNIPPET_CHARS)) {
+                String part = part(text, from, PART_CHARS);
+                Text passage = passage(part, matches(part), from > 0, from + PART_CHARS < text.length());
+                long count = passage.highlights().stream()
+                        .map(range -> Stems.of(
+                                Tokens.fold(passage.value().substring(range.start(), range.end())), Language.EN))
+                        .distinct()
+                        .count();
+                charsLeft -= part.length();
+                if (count > most) {
+                    most = count;
+                    best = new Best(i, passage);
+                    charsLeft = count >= words.size() ? 0 : FURTHER_CHARS;
+                }
+            }
+        }
+        return Optional.ofNullable(best);
     }
 
     private boolean hasWords() {

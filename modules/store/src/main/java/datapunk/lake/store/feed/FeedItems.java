@@ -15,6 +15,7 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.scan.ItemScan;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads items for the change feed, a few megabytes at a time. */
 final class FeedItems {
@@ -33,6 +35,7 @@ final class FeedItems {
     private static final int MAX_KEYS = 2_000;
     private static final int IS_CUT = 17;
     private static final int ENVELOPE = 22;
+    private static final int FILES = 23;
     private static final Map<String, ObservationKind> KINDS = Arrays.stream(ObservationKind.values())
             .collect(Collectors.toMap(ObservationKind::code, Function.identity()));
 
@@ -50,7 +53,7 @@ final class FeedItems {
                     .addArrayOfInteger(request.days().toArray(Integer[]::new))
                     .addLong(request.after().map(FeedItems::storedTime).orElse(Long.MIN_VALUE))
                     .addUUID(id);
-            return rows(photos("photo_days"), request.texts(), false, values)
+            return rows("photo_days", request.texts(), false, values)
                     .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
         }
         Tuple values = Tuple.of(request.owner().shard(), request.stream());
@@ -61,7 +64,7 @@ final class FeedItems {
                     request.days().stream().filter(day -> day >= first).toArray(Integer[]::new));
             values.addValue(ItemScan.time(request.after().map(ItemKey::start).orElse(Long.MIN_VALUE)));
         }
-        return rows(Sql.of(FeedItems.class, timeless ? "timeless" : "days"), request.texts(), false, values.addUUID(id))
+        return rows(timeless ? "timeless" : "days", request.texts(), false, values.addUUID(id))
                 .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
     }
 
@@ -90,11 +93,7 @@ final class FeedItems {
                             keys.stream().map(key -> ItemScan.time(key.start())).toArray(OffsetDateTime[]::new));
         }
         values.addArrayOfUUID(keys.stream().map(ItemKey::id).toArray(UUID[]::new));
-        return rows(
-                        arePhotos ? photos("photo_keys") : Sql.of(FeedItems.class, "keys"),
-                        true,
-                        request.interactive(),
-                        values)
+        return rows(arePhotos ? "photo_keys" : "keys", true, request.interactive(), values)
                 .map(rows -> {
                     boolean isCut = !rows.isEmpty() && rows.getLast().getBoolean(IS_CUT);
                     return new Items(
@@ -104,7 +103,10 @@ final class FeedItems {
     }
 
     private Future<List<Row>> rows(String source, boolean texts, boolean stays, Tuple values) {
-        String sql = Sql.of(FeedItems.class, "items").formatted(source, texts, stays);
+        boolean arePhotos = source.startsWith("photo_");
+        String files = arePhotos ? "d.item = any (i.files)" : "i.attributes ?| '{attachments,bytes}' and d.item = i.id";
+        String sql = Sql.of(FeedItems.class, "items")
+                .formatted(arePhotos ? photos(source) : Sql.of(FeedItems.class, source), texts, stays, files);
         return pool.preparedQuery(sql)
                 .execute(values)
                 .map(rows -> rows.stream().toList())
@@ -121,13 +123,17 @@ final class FeedItems {
                 start,
                 row.getUUID(4));
         Integer[] stay = row.getArrayOfIntegers(16);
+        List<FeedItem.FileText> files = readFiles(row);
+        // The import reads only a part of an office file's text.
+        String body = kind == ObservationKind.DOCUMENT && !files.isEmpty() ? "" : text(row, 10);
         return new FeedItem(
                 key,
                 key.id().getMostSignificantBits() + 31 * (row.getUUID(5).getMostSignificantBits() + 31 * start),
                 kind,
                 row.getString(7),
                 row.getBoolean(8),
-                new Texts(text(row, 9), text(row, 10), texts(row, 11), texts(row, 12), List.of()),
+                new Texts(text(row, 9), body, texts(row, 11), texts(row, 12), List.of()),
+                files,
                 text(row, 13),
                 new FeedItem.Tags(texts(row, 18), row.getBoolean(19), row.getBoolean(21), readEnvelope(row)),
                 row.getDouble(14) == null
@@ -136,6 +142,20 @@ final class FeedItems {
                 stay == null ? FeedItem.NO_CELL : cell(stay[0], stay[1]),
                 kind == ObservationKind.WATCH
                         && Medium.of(text(row, 20)).filter(Medium::isAudio).isPresent());
+    }
+
+    private static List<FeedItem.FileText> readFiles(Row row) {
+        JsonArray files = row.getJsonArray(FILES);
+        return files == null
+                ? List.of()
+                : IntStream.range(0, files.size())
+                        .mapToObj(files::getJsonArray)
+                        .map(file -> new FeedItem.FileText(
+                                file.getInteger(0),
+                                Objects.requireNonNullElse(file.getString(3), ""),
+                                file.getBoolean(1),
+                                file.getString(2)))
+                        .toList();
     }
 
     private static Map<String, String> readEnvelope(Row row) {

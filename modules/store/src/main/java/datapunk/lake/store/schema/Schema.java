@@ -81,7 +81,8 @@ public final class Schema {
             "V066_video_thumbnails",
             "V067_background_items",
             "V068_sender_names",
-            "V069_document_files");
+            "V069_document_files",
+            "V070_documents");
 
     private Schema() {}
 

@@ -67,7 +67,7 @@ public final class TransactionChange {
     }
 
     /** The generation, taken only when something changes: it locks out other writers until the commit. */
-    private long generation() throws SQLException {
+    public long generation() throws SQLException {
         if (generation == 0) {
             generation = statements.queryLong("generation_next", owner.shard());
         }

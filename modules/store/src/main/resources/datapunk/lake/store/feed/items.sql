@@ -1,5 +1,6 @@
--- The first 4 MB of some items. Inserted: their query, whether texts are wanted, and whether the user's stay is.
-select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload), s.kind, s.feed,
+-- The first 4 MB of some items. Inserted: their query, whether texts are wanted, whether the user's stay is,
+-- and the condition for their rows in document_text.
+select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.payload || i.text_hashes)::uuid, i.payload), s.kind, s.feed,
        coalesce(i.attributes ?| array['allDay', 'floating', 'utcAssumed'], false),
        case when %2$s then coalesce(i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
        case when %2$s then coalesce(i.body, case when s.kind = 'stay' then i.attributes #>> '{location,address}' end) end,
@@ -42,17 +43,31 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
                  concat('timealternatives:', i.attributes ->> 'timeAlternatives')]
        end
        || case when %2$s and s.kind in ('call', 'watch') and i.t_end > i.start and isfinite(i.t_end)
-               then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end
+               then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end,
+       case when %2$s and i.text_hashes is not null then
+           (select json_agg(json_build_array(d.number, d.pages > 0, d.text,
+                                             case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end)
+                            order by d.number, d.item)
+            from document_text d
+            where d.item = any (i.text_items) and d.shard_key = $1 and (d.number = 0 or d.t = i.t) and d.text is not null) end
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,
            case when i.geom is not null and geometrytype(i.geom) = 'POINT' then i.geom end as point,
            sum(i.bytes) over earlier - i.bytes as bytes_before,
            sum(i.bytes) over earlier >= 4000000 as is_cut
-    from (select i.*, case when %2$s then coalesce(octet_length(i.title), 0) + coalesce(octet_length(i.body), 0)
+    from (select i.*, d.text_items, d.text_hashes,
+                 case when %2$s then coalesce(octet_length(i.title), 0) + coalesce(octet_length(i.body), 0)
                                           + coalesce(pg_column_size(i.people), 0) + coalesce(pg_column_size(i.links), 0)
-                           else 0 end as bytes
-          from (%1$s) i) i
+                           + coalesce(d.bytes, 0) else 0 end as bytes
+          from (%1$s) i
+          -- The texts of a document, of an email's attachments, or of the files of a screenshot.
+          cross join lateral (
+              select array_agg(d.item) as text_items, sum(octet_length(d.text)) as bytes,
+                     string_agg(d.text_hash::text, '' order by d.number, d.item) as text_hashes
+              from document_text d
+              where %4$s and d.shard_key = $1
+                and (d.number = 0 or d.t = i.t) and d.text is not null) d) i
     window earlier as (order by i.n, i.t, i.id rows unbounded preceding)
 ) i
 cross join lateral (select kind, feed from stream where shard_key = $1 and id = i.stream limit 1) s

@@ -9,7 +9,7 @@ with albums as materialized (
 select p.n, p.utc_day as day, x.stream, photo_time(p.stored) as t, null::timestamptz as t_start, p.id,
        null::timestamptz as t_end,
        md5(concat_ws('/', p.title, x.body, x.people, x.links, x.labels, o.is_wall_clock, st_astext(o.geom)))::uuid as payload,
-       p.title, x.body, x.people, x.links, o.geom,
+       p.title, x.body, x.people, x.links, o.geom, x.files,
        jsonb_strip_nulls(jsonb_build_object('folder', x.labels, 'utcAssumed', nullif(o.is_wall_clock, false))) as attributes
 from (%s) p
 cross join lateral (select case when not p.inferred then st_point(p.lon / 1e7, p.lat / 1e7) end as geom,
@@ -29,7 +29,7 @@ cross join lateral (
         ) i
         where q.shard_key = $1 and q.photo_id = p.id and q.photo_stored = p.stored
     )
-    select min(stream) filter (where is_first) as stream,
+    select min(stream) filter (where is_first) as stream, array_agg(id) filter (where feed = 'media') as files,
            (select string_agg(body, e'\n' order by is_file, body)
             from (select body, bool_and(feed = 'media') as is_file from parts where replaced_by is null group by body) b) as body,
            array(select distinct unnest(people) from parts order by 1) as people,

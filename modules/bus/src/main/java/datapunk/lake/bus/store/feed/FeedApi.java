@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.feed;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
@@ -42,7 +43,13 @@ public final class FeedApi {
     /** Returns the items that keys read as chats: those that came only with a chat export, except for photos. */
     public static final Call<ReadChatFiles, ChatFiles> CHAT_FILES = new Call<>("store.feed.chatfiles", DEADLINE);
 
+    /** Updates rows of {@code document_text}, and puts the items whose text has changed into the feed again. */
+    public static final Call<StoreTexts, Done> STORE_TEXTS = new Call<>("store.feed.texts", Duration.ofMinutes(5));
+
     private FeedApi() {}
+
+    /** The new values of some rows, as a JSON array of objects by column. */
+    public record StoreTexts(Owner owner, String rows) implements BusMessage {}
 
     /** Requests the files of an account's chats. */
     public record ReadChatFiles(Owner owner) implements BusMessage {}

@@ -10,6 +10,7 @@ import java.util.Map;
  *
  * @param version a hash of the key and the content
  * @param wallClock whether the time is what a local clock showed rather than UTC, as for all-day events
+ * @param files the extracted texts of its own file or of its attachments
  * @param labels names from the attributes: attachments, labels, the album
  * @param tags what search operators match exactly
  * @param cell the gazetteer cell of its own position, or {@link #NO_CELL}
@@ -23,6 +24,7 @@ public record FeedItem(
         String feed,
         boolean wallClock,
         Texts texts,
+        List<FileText> files,
         String labels,
         Tags tags,
         long cell,
@@ -33,6 +35,18 @@ public record FeedItem(
 
     /** The position is unknown. */
     public static final long NO_CELL = -1;
+
+    /**
+     * The text of a file, with a form feed between pages.
+     *
+     * @param number the position of an attachment, or 0 for the item's own file, which has no name here
+     */
+    public record FileText(int number, String name, boolean hasPages, String text) {
+        /** Splits the text into its pages. */
+        public List<String> splitPages() {
+            return List.of(text.split("\f", -1));
+        }
+    }
 
     /**
      * The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled.
