@@ -1,9 +1,10 @@
 package datapunk.lake.media;
 
+import static datapunk.lake.media.serve.FileWork.run;
+
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.media.MediaApi;
@@ -14,14 +15,16 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.PurgeApi;
-import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.media.document.DocumentService;
+import datapunk.lake.media.document.DocumentTools;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.image.Tools;
 import datapunk.lake.media.image.VideoConverter;
 import datapunk.lake.media.serve.Conversions;
 import datapunk.lake.media.serve.FileContents;
+import datapunk.lake.media.serve.FileWork;
 import datapunk.lake.media.serve.ImmichFiles;
 import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.serve.ThumbnailBacklog;
@@ -38,7 +41,6 @@ import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.job.Job;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Row;
@@ -73,14 +75,9 @@ final class MediaVerticle extends VerticleBase {
     private static final int KEY_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
-    private static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
 
     private static final Future<MediaApi.Playback> NO_STREAM =
             Future.succeededFuture(new MediaApi.Playback(Optional.empty()));
-
-    private interface Work<T> {
-        T run() throws IOException;
-    }
 
     private final Bus bus;
     private final Database database;
@@ -92,6 +89,7 @@ final class MediaVerticle extends VerticleBase {
     private final Thumbnails thumbnails;
     private final ThumbnailBacklog backlog;
     private final Copies copies;
+    private final DocumentService documents;
     private final AccountLanes maintenanceLanes;
     private final AccountLanes renderingLanes;
     private final Job maintenance;
@@ -123,6 +121,7 @@ final class MediaVerticle extends VerticleBase {
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
+        documents = new DocumentService(workspace, DocumentTools.installed(), database, this::checkHealth);
         renderingLanes = new AccountLanes(
                 "media-thumbnails",
                 THUMBNAIL_LANES,
@@ -134,7 +133,7 @@ final class MediaVerticle extends VerticleBase {
                 "media-maintenance",
                 MAINTENANCE_LANES,
                 workspace::accounts,
-                workspace.unlessFenced(new Maintenance(workspace, copies, this::located)),
+                workspace.unlessFenced(new Maintenance(workspace, copies, this::located, documents::wake)),
                 System::nanoTime);
         maintenance = new Job("media-maintenance", database, maintenanceLanes, this::checkHealth);
     }
@@ -166,6 +165,7 @@ final class MediaVerticle extends VerticleBase {
                         asset -> Future.succeededFuture(ImmichFiles.describe(asset)),
                         () -> run(readers, () -> files.describe(item))));
         answerViewer();
+        documents.answer(readers, decoders);
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.OPEN_WHOLE, item -> run(readers, () -> files.open(item, true)));
         bus.answer(MediaApi.LIST_FILES, asked -> run(readers, () -> files.list(asked)));
@@ -182,6 +182,7 @@ final class MediaVerticle extends VerticleBase {
                 MediaApi.RESCAN,
                 account -> run(readers, () -> {
                     workspace.catalogue().write("retry", account.owner().shard(), true);
+                    documents.retry(account.owner(), true);
                     return wake(account.owner());
                 }));
         bus.answer(MediaApi.PURGE, account -> purge(account.owner()));
@@ -240,6 +241,7 @@ final class MediaVerticle extends VerticleBase {
         Optional<String> problem = maintenance
                 .ownProblem()
                 .or(rendering::ownProblem)
+                .or(documents::findProblem)
                 .or(() -> lacksSpace
                         ? Optional.of("The disk has no room to copy them out of their archive.")
                         : Optional.empty());
@@ -260,6 +262,7 @@ final class MediaVerticle extends VerticleBase {
     private void located(Owner owner) {
         renderingLanes.add(owner);
         rendering.request();
+        documents.retry(owner, false);
     }
 
     private Done wake(Owner owner) {
@@ -271,7 +274,8 @@ final class MediaVerticle extends VerticleBase {
     private void changed(Change change) {
         if (change.isEverything()
                 || change.kinds().contains(ObservationKind.MEDIA)
-                || change.kinds().contains(ObservationKind.MESSAGE)) {
+                || change.kinds().contains(ObservationKind.MESSAGE)
+                || change.kinds().contains(ObservationKind.DOCUMENT)) {
             maintenanceLanes.add(change.owner());
             maintenance.schedule(AFTER_CHANGE);
         }
@@ -313,9 +317,9 @@ final class MediaVerticle extends VerticleBase {
 
     private Future<MediaApi.Thumbnail> render(MediaApi.ReadThumbnail request) {
         Runnable resume = backlog.pause();
-        Work<MediaApi.Thumbnail> make = () -> {
+        FileWork<MediaApi.Thumbnail> make = () -> {
             if (request.abandoned().getAsBoolean()) {
-                throw ABANDONED.exception();
+                throw MediaFaults.ABANDONED.exception();
             }
             return new MediaApi.Thumbnail(thumbnails.make(request.item(), request.size()));
         };
@@ -362,7 +366,7 @@ final class MediaVerticle extends VerticleBase {
     }
 
     private Optional<String> problem() {
-        return maintenance.problem().or(rendering::problem);
+        return maintenance.problem().or(rendering::problem).or(documents::findProblem);
     }
 
     private Future<PurgeApi.Remains> purge(Owner owner) {
@@ -376,20 +380,6 @@ final class MediaVerticle extends VerticleBase {
         });
     }
 
-    private static <T> Future<T> run(ExecutorService executor, Work<T> work) {
-        Promise<T> result = Promise.promise();
-        TraceSpan.propagating(executor).execute(() -> {
-            try {
-                result.complete(work.run());
-            } catch (IOException e) {
-                result.fail(MediaFiles.fault(e).exception());
-            } catch (RuntimeException e) {
-                result.fail(e);
-            }
-        });
-        return result.future();
-    }
-
     @Override
     public Future<?> stop() {
         readers.shutdownNow();
@@ -400,6 +390,7 @@ final class MediaVerticle extends VerticleBase {
                         () -> {
                             maintenance.stop();
                             rendering.stop();
+                            documents.stop();
                             workspace.cache().close();
                             return Done.DONE;
                         },

@@ -73,6 +73,9 @@ public final class MediaFaults {
             "media-position-kept",
             "This file is from a deleted period, and its location cannot be removed, so it is not served.");
 
+    /** The client has gone before its turn. */
+    public static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
+
     private static final List<Fault> OF_DECODERS = List.of(DAMAGED, TOO_LARGE, TIMEOUT, UNSUPPORTED);
 
     private MediaFaults() {}

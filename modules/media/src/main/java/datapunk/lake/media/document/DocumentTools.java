@@ -1,8 +1,11 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.media.image.Decoder;
 import datapunk.lake.media.image.Tools;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,12 @@ import java.util.Objects;
  * @param timeLimit for one run of a program
  */
 public record DocumentTools(Map<String, Path> programs, Duration timeLimit) {
+    /** The name of the document in a program's folder. */
+    static final String INPUT = "file";
+
+    static final String OUTPUT = "output";
+    static final int MAX_OUTPUT_BYTES = 16 << 20;
+
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
             Map.entry("pdftotext", "poppler-utils"),
@@ -46,5 +55,19 @@ public record DocumentTools(Map<String, Path> programs, Duration timeLimit) {
 
     boolean has(String program) {
         return programs.containsKey(program);
+    }
+
+    /** Runs an installed program within the limits for decoders. What it prints goes to {@link #OUTPUT} in its folder. */
+    Decoder.Exit run(Path folder, boolean background, String program, String arguments) throws IOException {
+        // The shell counts the limit in blocks of 512 bytes.
+        List<String> command = new ArrayList<>(List.of(
+                "OMP_THREAD_LIMIT=1",
+                "/bin/sh",
+                "-c",
+                "ulimit -f " + MAX_OUTPUT_BYTES / 512 + "; exec \"$@\" >" + OUTPUT,
+                "sh",
+                Objects.requireNonNull(programs.get(program)).toString()));
+        command.addAll(List.of(arguments.split(" ")));
+        return Decoder.run(command, folder, timeLimit, background);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Removes the locations, thumbnails and copies of items that are gone. */
+/** Removes the locations, thumbnails and copies of items that are gone, and lists the documents of new ones. */
 final class Cleanup {
     private static final int DAYS_AT_ONCE = 200;
 
@@ -22,19 +22,21 @@ final class Cleanup {
         this.catalogue = workspace.catalogue();
     }
 
-    /** Follows undo, removal and deletion. Progress is recorded last, so that a kill only repeats the work. */
-    void run(Owner owner) throws IOException {
+    /**
+     * Follows imports, undo, removal and deletion, and returns whether any day has changed. Progress is recorded last, so
+     * that a kill only repeats the work.
+     */
+    boolean run(Owner owner) throws IOException {
         List<Day> days = catalogue.read(
                 "changed_days",
                 row -> new Day(row.getLong(0), row.getInteger(1), row.getInteger(2), row.getInteger(3)),
                 owner.shard());
         for (int from = 0; from < days.size(); from += DAYS_AT_ONCE) {
             List<Day> some = days.subList(from, Math.min(days.size(), from + DAYS_AT_ONCE));
-            removeAll(
-                    "remove_gone",
-                    owner.shard(),
-                    some.stream().map(Day::stream).toArray(Integer[]::new),
-                    some.stream().map(Day::day).toArray(Integer[]::new));
+            Integer[] streams = some.stream().map(Day::stream).toArray(Integer[]::new);
+            Integer[] numbers = some.stream().map(Day::day).toArray(Integer[]::new);
+            removeAll("remove_gone", owner.shard(), streams, numbers);
+            catalogue.write("documents_add", owner.shard(), streams, numbers);
         }
         List<UUID> undone = catalogue.read("undone", row -> row.getUUID(0), owner.shard());
         if (!undone.isEmpty()) {
@@ -53,6 +55,7 @@ final class Cleanup {
                     days.getFirst().generation(),
                     days.getFirst().epoch());
         }
+        return !days.isEmpty();
     }
 
     /** Removes all locations in some sources. */

@@ -16,10 +16,12 @@ public final class Maintenance implements AccountLanes.Task {
     private final Copies copies;
     private final Cleanup cleanup;
     private final Consumer<Owner> located;
+    private final Consumer<Owner> listed;
     private final Set<Owner> retried = ConcurrentHashMap.newKeySet();
 
-    /** Calls {@code located} whenever there may be new files that can be shown. */
-    public Maintenance(Workspace workspace, Copies copies, Consumer<Owner> located) {
+    /** Calls {@code located} whenever there may be new files that can be shown, and {@code listed} for new documents. */
+    public Maintenance(Workspace workspace, Copies copies, Consumer<Owner> located, Consumer<Owner> listed) {
+        this.listed = listed;
         this.workspace = workspace;
         this.copies = copies;
         this.cleanup = new Cleanup(workspace);
@@ -29,10 +31,19 @@ public final class Maintenance implements AccountLanes.Task {
     @Override
     public void run(Owner owner) throws IOException {
         retryOnce(owner);
-        cleanup.run(owner);
-        boolean changed = scan(owner);
+        // In this order, all documents of an import are listed before it counts as scanned.
+        List<Unscanned> imports = listUnscanned(owner);
+        if (cleanup.run(owner)) {
+            listed.accept(owner);
+        }
+        boolean changed = scan(owner, imports);
         changed |= copies.rewrite(owner);
-        changed |= copies.saveUploads(owner);
+        if (workspace
+                .catalogue()
+                .read("documents_awaited", _ -> true, owner.shard())
+                .isEmpty()) {
+            changed |= copies.saveUploads(owner);
+        }
         if (changed) {
             cleanup.removeOrphans(owner);
         }
@@ -56,14 +67,17 @@ public final class Maintenance implements AccountLanes.Task {
         }
     }
 
-    private boolean scan(Owner owner) throws IOException {
-        List<Unscanned> imports = workspace
+    private List<Unscanned> listUnscanned(Owner owner) {
+        return workspace
                 .catalogue()
                 .read(
                         "unscanned",
                         row -> new Unscanned(row.getUUID(0), row.getString(1)),
                         owner.shard(),
                         workspace.places());
+    }
+
+    private boolean scan(Owner owner, List<Unscanned> imports) throws IOException {
         for (Unscanned one : imports) {
             new ImportScan(workspace, owner, one.id(), one.place()).run();
             located.accept(owner);

@@ -1,0 +1,116 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.media.DocumentApi;
+import datapunk.lake.bus.media.DocumentStatus;
+import datapunk.lake.media.serve.FileWork;
+import datapunk.lake.media.serve.MediaFiles;
+import datapunk.lake.media.work.AccountLanes;
+import datapunk.lake.media.work.Workspace;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.job.Job;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+
+/** Answers the calls of {@link DocumentApi}, and runs text extraction and recognition in the background. */
+public final class DocumentService {
+    private static final int ACCOUNTS_AT_ONCE = 2;
+    private static final int OCR_ACCOUNTS_AT_ONCE = 8;
+
+    private final Workspace workspace;
+    private final DocumentTools tools;
+    private final OcrSettings settings;
+    private final TextBacklog texts;
+    private final AccountLanes textLanes;
+    private final AccountLanes ocrLanes;
+    private final Job extraction;
+    private final Job recognition;
+
+    /** Calls {@code afterRun} whenever {@link #findProblem} may have changed. */
+    public DocumentService(Workspace workspace, DocumentTools tools, Database database, Runnable afterRun) {
+        this.workspace = workspace;
+        this.tools = tools;
+        settings = new OcrSettings(workspace, tools);
+        texts = new TextBacklog(workspace, tools);
+        ocrLanes = new AccountLanes(
+                "document-ocr",
+                OCR_ACCOUNTS_AT_ONCE,
+                workspace::accounts,
+                workspace.unlessFenced(new OcrBacklog(workspace, tools, settings)),
+                System::nanoTime);
+        recognition = new Job("document-ocr", database, ocrLanes, afterRun);
+        textLanes = new AccountLanes(
+                "document-text",
+                ACCOUNTS_AT_ONCE,
+                workspace::accounts,
+                workspace.unlessFenced(this::extract),
+                System::nanoTime);
+        extraction = new Job("document-text", database, textLanes, afterRun);
+    }
+
+    /** Answers the calls on these threads. */
+    public void answer(ExecutorService readers, ExecutorService decoders) {
+        var queries = new DocumentQueries(workspace.catalogue(), tools);
+        var pages = new DocumentPages(workspace, tools, queries);
+        Bus bus = workspace.bus();
+        bus.answer(DocumentApi.LIST, request -> FileWork.run(readers, () -> queries.list(request)));
+        bus.answer(DocumentApi.READ, request -> FileWork.run(readers, () -> queries.read(request)));
+        bus.answer(DocumentApi.OPEN, request -> FileWork.run(readers, () -> pages.open(request)));
+        bus.answer(DocumentApi.PAGE, request -> FileWork.run(decoders, () -> pages.render(request)));
+        bus.answer(DocumentApi.STATUS, account -> FileWork.run(readers, () -> readStatus(account.owner())));
+        bus.answer(
+                DocumentApi.SET_OCR,
+                request -> FileWork.run(readers, () -> {
+                    settings.change(request);
+                    recognise(request.owner());
+                    return readStatus(request.owner());
+                }));
+    }
+
+    /** Starts the work for an account that may have new documents. */
+    public void wake(Owner owner) {
+        textLanes.add(owner);
+        extraction.request();
+    }
+
+    /** The same, and tries the files again that were not available, or all that have failed. */
+    public void retry(Owner owner, boolean all) {
+        texts.retry(owner, all);
+        wake(owner);
+    }
+
+    /** Says why the work has stopped for now. */
+    public Optional<String> findProblem() {
+        return extraction.ownProblem().or(recognition::ownProblem);
+    }
+
+    /** Interrupts the work. */
+    public void stop() throws InterruptedException {
+        extraction.stop();
+        recognition.stop();
+    }
+
+    private void extract(Owner owner) throws IOException {
+        texts.run(owner);
+        recognise(owner);
+    }
+
+    private void recognise(Owner owner) throws IOException {
+        if (!settings.findActive(owner).isEmpty()) {
+            ocrLanes.add(owner);
+            recognition.request();
+        }
+    }
+
+    /** An import that has not been scanned may have documents that are not counted yet. */
+    private DocumentStatus readStatus(Owner owner) throws IOException {
+        long least = new MediaFiles(workspace).isLocating(owner) ? 1 : 0;
+        long pending = workspace
+                .catalogue()
+                .read("documents_count", row -> row.getLong(0), owner.shard())
+                .getFirst();
+        return new DocumentStatus(Math.max(least, pending), tools.listMissing(), settings.describe(owner));
+    }
+}

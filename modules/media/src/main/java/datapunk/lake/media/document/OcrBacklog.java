@@ -1,0 +1,106 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.DocumentId;
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.Type;
+import datapunk.lake.media.image.Renderer;
+import datapunk.lake.media.work.AccountLanes;
+import datapunk.lake.media.work.Workspace;
+import datapunk.lake.model.Owner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Recognises scanned pages and screenshots, one at a time, so that the lake stays responsive. Accounts take turns by page. */
+final class OcrBacklog implements AccountLanes.Task {
+    private static final Renderer.Target SCREENSHOT = new Renderer.Target(6000, 95, true);
+
+    private final Workspace workspace;
+    private final DocumentTools tools;
+    private final OcrSettings settings;
+    private final ReentrantLock turn = new ReentrantLock(true);
+
+    OcrBacklog(Workspace workspace, DocumentTools tools, OcrSettings settings) {
+        this.workspace = workspace;
+        this.tools = tools;
+        this.settings = settings;
+    }
+
+    @Override
+    public void run(Owner owner) throws IOException {
+        var batch = new TextBatch(workspace, owner);
+        for (String languages = settings.findActive(owner);
+                !languages.isEmpty();
+                languages = settings.findActive(owner)) {
+            List<DocumentId> due = workspace.catalogue().read("ocr_due", DocumentRow::readId, owner.shard(), languages);
+            if (due.isEmpty()) {
+                return;
+            }
+            for (DocumentId id : due) {
+                Optional<DocumentRow> row = batch.load(id);
+                if (row.isPresent() && languages.equals(settings.findActive(owner))) {
+                    recognise(owner, row.get(), languages, batch);
+                }
+            }
+            batch.flush();
+        }
+    }
+
+    private void recognise(Owner owner, DocumentRow stored, String languages, TextBatch batch) throws IOException {
+        List<Integer> pages = stored.scans().pages();
+        int done = stored.scans().languages().equals(languages) ? stored.scans().recognised() : 0;
+        Extraction read = stored.extraction();
+        try (var files = new DocumentFiles(workspace, owner, stored.id().item())) {
+            Path file = files.provide(stored.id().number());
+            var recogniser = new PageRecogniser(tools, files.getFolder(), languages);
+            if (stored.type() == Type.SCREENSHOT) {
+                file = workspace
+                        .renderer()
+                        .render(new Renderer.Input(file, files.locate().storedType()), SCREENSHOT);
+            }
+            while (done < pages.size() && languages.equals(settings.findActive(owner))) {
+                long start = System.nanoTime();
+                int page = pages.get(done);
+                turn.lock();
+                try {
+                    String text =
+                            stored.type() == Type.SCREENSHOT ? recogniser.readImage(file) : recogniser.readPage(page);
+                    read = insert(read, page, text, stored.limit(), done + 1 == pages.size());
+                } catch (FaultException e) {
+                    read = read.withPages(
+                            read.state() == TextState.READY ? TextState.READY : DocumentFiles.explain(e),
+                            read.splitPages(),
+                            true);
+                } finally {
+                    turn.unlock();
+                }
+                workspace.catalogue().write("ocr_speed", owner.shard(), (int)
+                        ((System.nanoTime() - start) / 1_000_000));
+                batch.add(stored.with(read, new DocumentRow.Scans(pages, ++done, languages)));
+            }
+        } catch (IOException | FaultException e) {
+            // The text so far stays. The file is read again when it may be available.
+            var _ = DocumentFiles.explain(e);
+            batch.add(stored.with(read, new DocumentRow.Scans(pages, 0, "unavailable")));
+        }
+    }
+
+    /** A few words of a text layer are more reliable than the same words recognised. */
+    private static Extraction insert(Extraction read, int page, String recognised, int limit, boolean isLast) {
+        List<String> pages = new ArrayList<>(read.text() == null ? List.of("") : read.splitPages());
+        String before = pages.get(page - 1);
+        int room = limit
+                + before.length()
+                - pages.stream().mapToInt(String::length).sum();
+        Extraction found = new PageCollector(room).add(recognised).finish(Type.TEXT, null);
+        String text = found.splitPages().getFirst().strip();
+        pages.set(page - 1, before.isEmpty() || !Extraction.isSparse(text) ? text : before);
+        boolean hasText = !pages.stream().allMatch(String::isEmpty);
+        return read.withPages(
+                hasText ? TextState.READY : isLast ? found.state() : TextState.NEEDS_OCR, pages, found.truncated());
+    }
+}

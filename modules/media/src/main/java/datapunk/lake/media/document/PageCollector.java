@@ -1,0 +1,112 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.Type;
+import datapunk.lake.formats.documents.SecretFile;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects text up to a limit, and counts all of its pages. Gaps are shortened, so that a label stays close enough to
+ * its value for masking.
+ */
+final class PageCollector {
+    private final StringBuilder text = new StringBuilder();
+    private final int limit;
+    private int breaks;
+    private int spaces;
+    private int lines;
+    private boolean truncated;
+
+    PageCollector(int limit) {
+        this.limit = limit;
+    }
+
+    /** Adds text in which a form feed ends a page. */
+    PageCollector add(CharSequence more) {
+        for (int i = 0; i < more.length(); i++) {
+            add(more.charAt(i));
+        }
+        return this;
+    }
+
+    private void add(char c) {
+        switch (c) {
+            case '\n' -> lines++;
+            case '\t' -> spaces += 2;
+            case '\r', '\u00ad', '\ufeff' -> {}
+            case '\f' -> {
+                breaks++;
+                append("", c);
+            }
+            default -> {
+                if (Character.isSpaceChar(c) || Character.isISOControl(c)) {
+                    spaces++;
+                } else {
+                    append(describeGap(), c);
+                }
+            }
+        }
+    }
+
+    private String describeGap() {
+        if (lines + spaces == 0 || text.isEmpty() || text.charAt(text.length() - 1) == '\f') {
+            return "";
+        }
+        return lines > 0 ? "\n".repeat(Math.min(lines, 2)) : spaces > 1 ? "\t" : " ";
+    }
+
+    private void append(String gap, char c) {
+        truncated |= text.length() >= limit && !Character.isLowSurrogate(c);
+        if (!truncated) {
+            text.append(gap).append(c);
+        }
+        spaces = 0;
+        lines = 0;
+    }
+
+    /** Adds the cells of a table without their quotation marks. */
+    PageCollector addCsv(String csv) {
+        boolean isQuoted = false;
+        for (int i = 0; i < csv.length(); i++) {
+            char c = csv.charAt(i);
+            isQuoted ^= c == '"';
+            if (c != '"' || (isQuoted && csv.startsWith("\"", i - 1))) {
+                add(c == ',' && !isQuoted ? '\t' : c);
+            }
+        }
+        return this;
+    }
+
+    /** Notes whether the source had more text than was added. */
+    PageCollector cutIf(boolean isCut) {
+        truncated |= isCut;
+        return this;
+    }
+
+    /** Leaves out the pages that hold keys, and the sheets that list passwords. */
+    Extraction finish(Type type, @Nullable Instant created) {
+        boolean hasPages = breaks > 0 && type != Type.WORD && type != Type.TEXT;
+        String all = hasPages ? text.toString() : text.toString().replace('\f', '\n');
+        List<String> pages = List.of((all.endsWith("\f") ? all.substring(0, all.length() - 1) : all).split("\f", -1));
+        List<String> kept =
+                pages.stream().map(page -> isSecret(type, page) ? "" : page).toList();
+        boolean hasSecrets = !kept.equals(pages);
+        boolean hasText = !kept.stream().allMatch(String::isBlank);
+        TextState state = hasText ? TextState.READY : hasSecrets ? TextState.SECRET : TextState.EMPTY;
+        return new Extraction(
+                state,
+                String.join("\f", kept).replace("\t", type == Type.PDF ? " " : "  "),
+                hasPages ? Math.max(breaks, pages.size()) : 0,
+                truncated || (hasSecrets && hasText),
+                created);
+    }
+
+    private static boolean isSecret(Type type, String page) {
+        return type == Type.SPREADSHEET
+                ? SecretFile.isSecret(page.getBytes(StandardCharsets.UTF_8))
+                : SecretFile.hasKeys(page);
+    }
+}

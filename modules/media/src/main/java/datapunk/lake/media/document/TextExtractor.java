@@ -1,0 +1,128 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.Type;
+import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.documents.DocumentText;
+import datapunk.lake.media.image.Decoder;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BoundedInputStream;
+
+/** Reads the text of a file, with the program that its first bytes call for. Blocks. Thread-safe. */
+record TextExtractor(DocumentTools tools) {
+    /** The most characters of one file. */
+    static final int MAX_CHARS = 1_000_000;
+
+    private static final int HEAD_BYTES = 4096;
+    private static final int BUFFER_CHARS = 1 << 15;
+    private static final int MAX_SIGNATURE_OFFSET = 1024;
+    private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
+    private static final String TEXT_START = "<body>\n<pre>\n";
+    private static final String TEXT_END = "</pre>\n</body>\n</html>\n";
+
+    /** Reads at most {@code limit} characters of {@link DocumentTools#INPUT} in a folder. Plain text is left out if its item has it. */
+    Extraction extract(Path folder, Type type, int limit, boolean isItem) throws IOException {
+        Path file = folder.resolve(DocumentTools.INPUT);
+        ContentHead head;
+        try (InputStream in = Files.newInputStream(file)) {
+            head = new ContentHead(in.readNBytes(HEAD_BYTES));
+        }
+        String start = head.latin1(MAX_SIGNATURE_OFFSET);
+        if (start.startsWith("PK\3\4")) {
+            return OfficeExtractor.extract(file, type, limit);
+        }
+        if (start.startsWith(OLE) || start.startsWith("{\\rtf")) {
+            return readLegacy(folder, start.startsWith(OLE) ? type : Type.WORD, limit);
+        }
+        if (start.startsWith("%PDF") || (type == Type.PDF && start.contains("%PDF-"))) {
+            return readPdf(folder, limit);
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            DocumentText plain = DocumentText.read(head, in);
+            if (plain.isSecret()) {
+                return Extraction.withoutText(TextState.SECRET);
+            }
+            if (type == Type.PDF || (plain.text().isEmpty() && plain.type().startsWith("application/"))) {
+                return Extraction.withoutText(TextState.DAMAGED);
+            }
+            boolean isCut = plain.text().length() >= DocumentText.LONGEST - 1;
+            return isItem && !plain.text().isEmpty()
+                    ? new Extraction(TextState.READY, null, 0, isCut, null)
+                    : new PageCollector(limit).add(plain.text()).cutIf(isCut).finish(Type.TEXT, null);
+        }
+    }
+
+    /** Without its layout, a form is read by columns, which parts a password from its label. */
+    private Extraction readPdf(Path folder, int limit) throws IOException {
+        if (!tools.has("pdftotext")) {
+            return Extraction.withoutText(TextState.NEEDS_POPPLER);
+        }
+        Decoder.Exit exit = tools.run(folder, true, "pdftotext", "-layout -htmlmeta -enc UTF-8 file -");
+        Path output = folder.resolve(DocumentTools.OUTPUT);
+        var pages = new PageCollector(limit);
+        Instant created;
+        long bytes = Math.max(0, Files.size(output) - (exit.succeeded() ? TEXT_END.length() : 0));
+        try (Reader in = new InputStreamReader(
+                BoundedInputStream.builder().setPath(output).setMaxCount(bytes).get(), StandardCharsets.UTF_8)) {
+            char[] buffer = new char[BUFFER_CHARS];
+            String first = new String(buffer, 0, IOUtils.read(in, buffer));
+            int start = first.contains(TEXT_START) ? first.indexOf(TEXT_START) + TEXT_START.length() : 0;
+            created = CreationDate.find(first.substring(0, start));
+            pages.add(first.substring(start));
+            for (int n = in.read(buffer); n > 0; n = in.read(buffer)) {
+                pages.add(new String(buffer, 0, n));
+            }
+        }
+        return check(exit, pages.cutIf(!exit.succeeded()).finish(Type.PDF, created));
+    }
+
+    private Extraction readLegacy(Path folder, Type type, int limit) throws IOException {
+        String program = type == Type.SPREADSHEET ? "xls2csv" : type == Type.PRESENTATION ? "catppt" : "catdoc";
+        if (!tools.has(program)) {
+            return Extraction.withoutText(TextState.NEEDS_CATDOC);
+        }
+        Decoder.Exit exit = tools.run(folder, true, program, (program.equals("catdoc") ? "-w " : "") + "-d utf-8 file");
+        try (InputStream in = Files.newInputStream(folder.resolve(DocumentTools.OUTPUT))) {
+            String text = new String(in.readNBytes(4 * limit), StandardCharsets.UTF_8);
+            if (text.isBlank() && isEncryptedZip(folder.resolve(DocumentTools.INPUT))) {
+                return Extraction.withoutText(TextState.ENCRYPTED);
+            }
+            var pages = type == Type.SPREADSHEET
+                    ? new PageCollector(limit).addCsv(text)
+                    : new PageCollector(limit).add(text);
+            // catppt leaves out text boxes, and none of these programs reports all files that it cannot read.
+            pages.cutIf(in.read() >= 0 || !exit.succeeded() || type == Type.PRESENTATION);
+            Extraction read = check(exit, pages.finish(type == Type.SPREADSHEET ? type : Type.WORD, null));
+            return read.state() == TextState.EMPTY ? Extraction.withoutText(TextState.UNSUPPORTED) : read;
+        }
+    }
+
+    /** Office wraps a current file with a password in its old format, whose directory has entries of 128 bytes. */
+    private static boolean isEncryptedZip(Path file) throws IOException {
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            for (byte[] entry = in.readNBytes(128); entry.length > 0; entry = in.readNBytes(128)) {
+                if (new String(entry, StandardCharsets.UTF_16LE).startsWith("EncryptedPackage")) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** What a program has printed before it failed is kept. */
+    private static Extraction check(Decoder.Exit exit, Extraction read) {
+        boolean hasFailed = !exit.succeeded()
+                || (read.pages() == 0 && !exit.errors().isEmpty())
+                || exit.errors().contains("encrypted");
+        return hasFailed && read.state() == TextState.EMPTY ? Extraction.withoutText(Extraction.explain(exit)) : read;
+    }
+}

@@ -1,0 +1,1 @@
+select from document_text where shard_key = $1 limit 1

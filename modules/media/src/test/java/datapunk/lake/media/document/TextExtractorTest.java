@@ -1,0 +1,152 @@
+package datapunk.lake.media.document;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.Type;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TextExtractorTest {
+    @TempDir
+    Path folder;
+
+    private DocumentTools tools = DocumentTools.installed();
+
+    private Extraction extract(Type type, String content) throws IOException {
+        Files.writeString(folder.resolve("file"), content, ISO_8859_1);
+        return new TextExtractor(tools).extract(folder, type, 1000, false);
+    }
+
+    private static String zip(String... namesAndParts) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            for (int i = 0; i < namesAndParts.length; i += 2) {
+                zip.putNextEntry(new ZipEntry(namesAndParts[i]));
+                zip.write(namesAndParts[i + 1].getBytes(UTF_8));
+            }
+        }
+        return bytes.toString(ISO_8859_1);
+    }
+
+    private void replacePoppler(String script, Duration limit) throws IOException {
+        Path program = Files.writeString(folder.resolve("pdftotext"), "#!/bin/sh\n" + script + "\n");
+        assertTrue(program.toFile().setExecutable(true));
+        tools = new DocumentTools(Map.of("pdftotext", program), limit);
+    }
+
+    @Test
+    void aWordFileGivesItsRowsFooterAndDateButNoDeletedText() throws IOException {
+        Extraction read = extract(
+                Type.WORD,
+                zip(
+                        "word/footer1.xml",
+                        "<w:p><w:t>Müller &amp; Co</w:t></w:p>",
+                        "docProps/core.xml",
+                        "<dcterms:created a='b'>2021-03-04T23:00:00Z<",
+                        "word/document.xml",
+                        "<w:tr><w:tc><w:p><w:t>To</w:t><w:t>tal</w:t></w:p></w:tc>"
+                                + "<w:tc><w:p><w:delText>9</w:delText><w:t>12</w:t></w:p></w:tc></w:tr>"));
+        assertEquals(
+                new Extraction(
+                        TextState.READY, "Total  12\n\nMüller & Co", 0, false, Instant.parse("2021-03-04T12:00:00Z")),
+                read);
+    }
+
+    @Test
+    void slidesArePagesInTheOrderOfTheirNumbers() throws IOException {
+        assertEquals(
+                List.of("two", "", "ten"),
+                extract(
+                                Type.PRESENTATION,
+                                zip(
+                                        "ppt/slides/slide10.xml",
+                                        "<a:t>ten</a:t>",
+                                        "ppt/slides/slide3.xml",
+                                        "<a:p/>",
+                                        "ppt/slides/slide2.xml",
+                                        "<a:t>two</a:t>"))
+                        .splitPages());
+    }
+
+    @Test
+    void listsOfPasswordsHaveNoText() throws IOException {
+        String sheet = "site;password;|shop;hunter;|"
+                .replace(";", "<table:table-cell/>")
+                .replace("|", "</table:table-row>");
+        Extraction read = extract(Type.SPREADSHEET, zip("content.xml", sheet + "</table:table>"));
+        assertEquals(List.of(TextState.SECRET, ""), List.of(read.state(), read.text()));
+        assertEquals(
+                Extraction.withoutText(TextState.SECRET), extract(Type.SPREADSHEET, "site,password\nshop,hunter\n"));
+    }
+
+    @Test
+    void catdocReadsRichText() throws IOException {
+        assertEquals(
+                "Grüße",
+                extract(Type.WORD, "{\\rtf1\\ansi\\ansicpg1252 Gr\\'fc\\'dfe\\par}")
+                        .text());
+    }
+
+    @Test
+    void eachFailureHasItsReason() throws IOException {
+        assertEquals(
+                TextState.DAMAGED,
+                extract(Type.WORD, zip("content.xml", "<p>a</p>").substring(0, 50))
+                        .state());
+        assertEquals(
+                TextState.DAMAGED, extract(Type.PDF, "<html>Not found</html>").state());
+        assertEquals(
+                TextState.ENCRYPTED,
+                extract(Type.WORD, zip("META-INF/manifest.xml", "<manifest:encryption-data/>"))
+                        .state());
+        assertEquals(
+                TextState.UNSUPPORTED,
+                extract(Type.WORD, zip("Index/Document.iwa", "")).state());
+        replacePoppler("exec sleep 60", Duration.ofMillis(50));
+        assertEquals(TextState.TIMEOUT, extract(Type.PDF, "%PDF-1.4").state());
+        tools = DocumentTools.in("");
+        assertEquals(List.of("poppler-utils", "catdoc", "tesseract-ocr"), tools.listMissing());
+        assertEquals(TextState.NEEDS_POPPLER, extract(Type.PDF, "%PDF-1.4").state());
+        assertEquals(TextState.NEEDS_CATDOC, extract(Type.WORD, "{\\rtf1 a}").state());
+    }
+
+    @Test
+    void endlessOutputIsCutAndMarked() throws IOException {
+        replacePoppler("exec yes", Duration.ofMinutes(1));
+        Extraction read = extract(Type.PDF, "%PDF-1.4");
+        assertEquals(
+                List.of(TextState.READY, true, 1001),
+                List.of(read.state(), read.truncated(), read.text().length()));
+        assertTrue(Files.size(folder.resolve("output")) <= 2L * DocumentTools.MAX_OUTPUT_BYTES);
+    }
+
+    @Test
+    void collectedTextCanAlwaysBeStoredAndKeepsItsPageCount() {
+        var random = new Random(7);
+        List<String> pieces = List.of("a", "😀", "\0", " ", "\n", "\f", "\t");
+        for (int i = 0; i < 2000; i++) {
+            String text =
+                    random.ints(30, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining()) + "\f";
+            Extraction read = new PageCollector(random.nextInt(1, 60)).add(text).finish(Type.PDF, null);
+            assertTrue(UTF_8.newEncoder().canEncode(read.text()) && !read.text().contains("\0"), text);
+            assertEquals(text.chars().filter(c -> c == '\f').count(), read.pages());
+            assertTrue(read.truncated() || read.splitPages().size() == read.pages(), text);
+        }
+    }
+}
