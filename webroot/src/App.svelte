@@ -44,6 +44,7 @@
     chats: () => import('./pages/ChatsPage.svelte'),
     people: () => import('./pages/PeoplePage.svelte'),
     vitals: () => import('./pages/VitalsPage.svelte'),
+    documents: () => import('./pages/DocumentsPage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),
     devices: () => import('./pages/DevicesPage.svelte'),
@@ -70,7 +71,7 @@
   onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
-    document.title = `${[w.pages[page], ['mail', 'chats', 'people', 'zones'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[w.pages[page], ['mail', 'chats', 'people', 'zones', 'settings'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   // Browser tests wait until `data-drawn` names the current address. A page's `data-idle` may still be that of the previous one.
@@ -104,7 +105,7 @@
     document.getElementById('main')?.focus()
   }
 
-  const GO: Record<string, Page> = { l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', f: 'photos', e: 'mail', n: 'chats', o: 'people', v: 'vitals', a: 'add', s: 'settings', h: 'status', c: 'cache' }
+  const GO: Record<string, Page> = { l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', f: 'photos', e: 'mail', n: 'chats', o: 'people', v: 'vitals', d: 'documents', a: 'add', s: 'settings', h: 'status', c: 'cache' }
 
   function onKeydown(e: KeyboardEvent) {
     if (e.key === 'z' && (e.ctrlKey || e.metaKey) && !isTyping(e.target)) {
@@ -161,6 +162,9 @@
     </main>
   </div>
   {#if router.route.photo && !lake.entering}{#await import('./photos/Viewer.svelte') then { default: Viewer }}<Viewer />{/await}{/if}
+  {#if router.route.document && !lake.entering}
+    {#await import('./documents/Viewer.svelte') then { default: Viewer }}{#key router.route.document?.id}<Viewer />{/key}{/await}
+  {/if}
   {#if shareDialog.subject}{#await import('./sharing/ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog subject={shareDialog.subject} />{/await}{/if}
   <DropOverlay />
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import FileText from '@lucide/svelte/icons/file-text'
   import ImageOff from '@lucide/svelte/icons/image-off'
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import type { Attachment } from '../api/chats'
@@ -8,9 +9,10 @@
   import Player from '../photos/Player.svelte'
   import Thumbnail from '../photos/Thumbnail.svelte'
   import { whenVisible } from '../photos/visible'
+  import { linkToDocument } from '../state/router.svelte'
   import { w } from '../words'
 
-  /** A picture, video or sound, or the name of a file that cannot be shown. Its size is fixed before anything loads. */
+  /** A picture, video, sound or document, or the name of a file that cannot be shown. Its size is fixed before anything loads. */
   let { attachment, onview }: { attachment: Attachment; onview: (id: string) => void } = $props()
 
   const kind = $derived(attachmentKind(attachment))
@@ -26,6 +28,8 @@
   </button>
 {:else if fileId}
   <div class="sound small" {@attach whenVisible((is) => (wasVisible ||= is))}>{#if wasVisible}<Player id={fileId} {label} isSound />{/if}</div>
+{:else if attachment.document}
+  <a class="file" href={linkToDocument(attachment.document)} data-testid="open-document"><FileText size={20} strokeWidth={1.75} aria-hidden="true" /><bdi>{attachment.name}</bdi></a>
 {:else}
   {@const Icon = kind === 'image' || kind === 'sticker' ? ImageOff : Paperclip}
   <div class="missing" data-testid="chat-placeholder">
@@ -60,6 +64,7 @@
     overflow: hidden;
   }
 
+  .file,
   .missing {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
@@ -68,5 +73,10 @@
     padding: var(--s4) var(--s12) var(--s4) var(--s8);
     border: 1px dashed var(--edge);
     border-radius: var(--r);
+  }
+
+  .file {
+    min-height: var(--control);
+    border-style: solid;
   }
 </style>

@@ -4,7 +4,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { archivesOf, partsText } from '../logic/archives'
   import { dayOf } from '../words/format'
-  import { foundText } from '../logic/handover'
+  import { foundText, hasOnlyDocuments, observationsOf } from '../logic/handover'
   import { hasAssumption, noteLanguage, noteText } from '../logic/ledger'
   import type { Period } from '../logic/life'
   import { yearOf } from '../logic/life'
@@ -73,7 +73,8 @@
       </p>
     {/if}
     <p class="actions">
-      {#if hasFound}<a class="button primary" href="#/life">{w.add.seeLife}</a>{/if}
+      {#if hasOnlyDocuments(observationsOf(handover.ledgers.flatMap((l) => l.files)))}<a class="button primary" href="#/documents">{w.documents.see}</a>
+      {:else if hasFound}<a class="button primary" href="#/life">{w.add.seeLife}</a>{/if}
       {#if handover.ledgers.length}
         <button class="button plain" aria-expanded={open} onclick={() => (open = !open)}>{w.add.details}<ChevronDown size={18} aria-hidden="true" /></button>
       {/if}

@@ -46,7 +46,10 @@
   {#if days}
     <h1 class="large"><Rich text={w.told.title(days.length)} /></h1>
     <p class="lead dim">{w.told.text}</p>
-    <p class="actions"><a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a></p>
+    <p class="actions">
+      <a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a>
+      {#if lake.summary?.features['document']}<a class="button" href="#/documents">{w.documents.see}</a>{/if}
+    </p>
     <ProfileQuestion />
     <RecentPhotos />
     <RecentMail />

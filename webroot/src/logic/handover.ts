@@ -75,9 +75,12 @@ export function observationsOf(files: (Pick<LedgerFile, 'observations'> & { form
   return sums
 }
 
+export const hasOnlyDocuments = (kinds: Record<string, number>): boolean => Object.keys(kinds).filter((kind) => kinds[kind]).join() === 'document'
+
 /** What was found, in words: "1.5 million points, 38 notes". */
 export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { format?: string; rejected?: number; repeatedFixes?: number })[]): string {
   const kinds = observationsOf(files)
+  if (hasOnlyDocuments(kinds)) return w.documents.count(kinds['document'] ?? 0)
   const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
   const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
   const found = [...(points ? [w.add.points(points)] : []), ...others, ...(kinds['contact'] ? [w.add.contacts(kinds['contact'])] : [])]

@@ -15,7 +15,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
       where: k.everywhere,
       keys: [
         on('?', k.help), on('/', k.search), on('t', k.theme), on('Ctrl Z', k.undo), on('g l', k.life), on('g m', k.map), on('g p', k.places), on('g t', k.trips), on('g y', k.years),
-        on('g f', k.photos), on('g e', k.mail), on('g n', k.chats), on('g o', k.people), on('g v', k.vitals),
+        on('g f', k.photos), on('g e', k.mail), on('g n', k.chats), on('g o', k.people), on('g v', k.vitals), on('g d', w.documents.goTo),
         on('g a', k.add), on('g s', k.settings), on('g h', k.health), on('g c', k.cache),
       ],
     },
@@ -26,6 +26,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
     { where: w.pages.search, keys: [on('↑ ↓', w.search.selectKey), on('Enter', w.search.openKey)] },
     { where: w.pages.photos, keys: [on('x', w.photos.select), on('i', w.photos.info), on('l', w.photos.playMotion)] },
     { where: w.pages.chats, keys: [on('Home', w.chats.toFirst), on('End', w.chats.toLast), on('Esc', w.chats.back)] },
+    { where: w.pages.documents, keys: [on('← →', w.documents.turnPage), on('+ −', k.zoom), on('Esc', w.close)] },
     { where: k.onDay, keys: [on('← →', k.otherDay)] },
     { where: w.pages.vitals, keys: [on('← →', k.otherPeriod)] },
     { where: k.onMap, keys: [on('← → ↑ ↓', k.pan), on('+ −', k.zoom), on('Enter', k.here)] },

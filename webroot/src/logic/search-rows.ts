@@ -6,7 +6,7 @@ import { dayOf, longDay, words } from '../words/format'
 import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
 import type { Life } from './life'
 import { townName } from '../words/towns'
-import type { Route } from './url'
+import type { DocumentTarget, Route } from './url'
 
 /** One line of the results. */
 export interface Row {
@@ -21,6 +21,10 @@ export interface Row {
   hue?: number | undefined
   /** The page that shows it. Without one, its details open over the results. */
   to: Route | undefined
+  /** The document that opens over the results, in place of `to`. */
+  document?: DocumentTarget | undefined
+  /** The attachment and the page that the snippet comes from. */
+  foundIn?: string | undefined
   /** Its day, if `to` is another page. */
   day?: Route | undefined
   /** The server's ID. */
@@ -98,6 +102,12 @@ function titleOf({ source, kind, title }: Hit): string {
   return source === 'lake' && kind === 'place' ? w.placeName(title) : title
 }
 
+/** A screenshot has recognised text too, but opens as a photo. */
+function findDocument({ id, kind, title, document }: Hit): Pick<Row, 'document' | 'foundIn'> {
+  if (!document || kind === 'media') return kind === 'document' ? { document: { id } } : {}
+  return { document, foundIn: [document.name !== title && document.name, document.page && w.documents.page(document.page)].filter(Boolean).join(' · ') }
+}
+
 function rowOf(hit: Hit, life: Life | null | undefined): Row {
   const title = titleOf(hit)
   const isDerivedPlace = hit.source === 'lake' && hit.kind === 'place'
@@ -107,6 +117,7 @@ function rowOf(hit: Hit, life: Life | null | undefined): Row {
     key: keyOf(hit), kind: hit.kind, id: hit.id, to: ownPage(hit) ?? destination(hit, life), day: ownPage(hit) && destination(hit, life),
     title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
     detail: [hit.cancelled && w.people.cancelled, person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
+    ...findDocument(hit),
     reason: reason === undefined ? undefined : unmarked(reason),
     snippet: nearFirstSpan({ text: isDerivedPlace && !hit.highlights.length ? withTownNames(hit.snippet) : hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
   }

@@ -6,6 +6,7 @@ describe('a link contains the whole state', () => {
   const routes: Route[] = [
     { page: 'map' },
     { page: 'map', pin: [-7.9, 46.5] },
+    { page: 'documents', options: { year: '0' }, document: { id: 'a.2', page: 3 } },
     { page: 'chats', id: 'a', options: { q: 'A & B', message: 'b', at: 'c' } },
     { page: 'map', view: { lon: 13.4205, lat: 52.4905, zoom: 10.5 }, range: { from: '2020-01-01', to: '2020-02-01' } },
     { page: 'life', range: { from: '2019-06-07', to: '2021-04-03' } },

@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The pages that only the administrator may open, besides the status page that links to them. */
@@ -38,6 +38,12 @@ export interface SearchOptions {
   record?: string | undefined
 }
 
+/** A document and one of its pages, counted from 1. */
+export interface DocumentTarget {
+  id: string
+  page?: number
+}
+
 /** Everything that a URL says about the page. */
 export interface Route {
   page: Page
@@ -56,6 +62,8 @@ export interface Route {
   options?: Record<string, string>
   /** The ID of the photo or video that the viewer shows over the page. */
   photo?: string
+  /** The document that is shown over the page. */
+  document?: DocumentTarget | undefined
   /** Path of an answer; the cache page explains why it is in memory or not. */
   why?: string
 }
@@ -84,7 +92,7 @@ function parseSearch(q: URLSearchParams): SearchOptions | undefined {
   return given.length ? (Object.fromEntries(given) as SearchOptions) : undefined
 }
 
-const WITH_OPTIONS: Page[] = ['photos', 'mail', 'chats', 'people', 'vitals', 'add']
+const WITH_OPTIONS: Page[] = ['photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'add']
 
 const OLD_NAMES: Record<string, Page> = { import: 'add', health: 'status' }
 
@@ -112,7 +120,9 @@ export function parseRoute(hash: string): Route {
   if (page === 'day' && entry) route.entry = entry
   const photo = q.get('photo')
   if (photo) route.photo = photo
-  const others = [...q].filter(([key, value]) => value && !['from', 'to', 'photo'].includes(key))
+  const [documentId, number] = [q.get('document'), q.get('page') ?? '']
+  if (documentId) route.document = { id: documentId, ...(/^[1-9]\d*$/.test(number) && { page: Number(number) }) }
+  const others = [...q].filter(([key, value]) => value && !['from', 'to', 'photo', 'document', 'page'].includes(key))
   if (WITH_OPTIONS.includes(page) && others.length) route.options = Object.fromEntries(others)
   const why = q.get('why')
   if (page === 'cache' && why) route.why = why
@@ -140,6 +150,8 @@ export function formatRoute(r: Route): string {
   if (r.entry) q.push(`entry=${encodeURIComponent(r.entry)}`)
   for (const [key, value] of Object.entries(r.options ?? {})) if (value) q.push(`${encodeURIComponent(key)}=${encodeURIComponent(value)}`)
   if (r.photo) q.push(`photo=${encodeURIComponent(r.photo)}`)
+  if (r.document) q.push(`document=${encodeURIComponent(r.document.id)}`)
+  if (r.document?.page) q.push(`page=${r.document.page}`)
   if (r.why) q.push(`why=${encodeURIComponent(r.why)}`)
   return q.length ? `${path}?${q.join('&')}` : path
 }

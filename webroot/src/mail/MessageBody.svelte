@@ -4,9 +4,11 @@
   import Paperclip from '@lucide/svelte/icons/paperclip'
   import * as api from '../api/mail'
   import { bytes, isoOf, today } from '../words/format'
+  import { isDocument } from '../logic/documents'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
   import { saveAs } from '../settings/saveFile'
+  import { linkToDocument } from '../state/router.svelte'
   import { w } from '../words'
   import HtmlBody from './HtmlBody.svelte'
   import { imageLoader } from './images'
@@ -88,6 +90,9 @@
             <button class="button" disabled={file.part === null} aria-busy={file.part !== null && downloading === file.part} title={file.name} onclick={() => download(file.part, file.name)} data-testid="attachment">
               <Paperclip size={18} strokeWidth={1.75} aria-hidden="true" /><bdi>{file.name}</bdi><span class="dim small">{file.part !== null && downloading === file.part ? w.mail.downloading : bytes(file.bytes)}</span>
             </button>
+            {#if isDocument(file)}
+              <a class="button plain" href={linkToDocument(`${id}.${content.attachments.indexOf(file) + 1}`)} aria-label="{w.documents.open}: {file.name}" data-testid="open-document">{w.documents.open}</a>
+            {/if}
           </li>
         {/each}
       </ul>
@@ -134,9 +139,13 @@
     border-radius: 4px;
   }
 
-  li,
-  li .button {
+  li {
+    display: flex;
     max-width: 100%;
+  }
+
+  li button {
+    min-width: 0;
   }
 
   li :global(svg) {

@@ -6,7 +6,7 @@ import { w } from '../words'
 const RETRY_MILLIS = 2000
 
 /** A failed request in the page's language, where its code is known. */
-export const failureText = (e: unknown): string => (e instanceof ApiError && (w.mail.reasons[e.code ?? ''] ?? w.chats.reasons[e.code ?? ''] ?? w.people.reasons[e.code ?? ''])) || errorText(e)
+export const failureText = (e: unknown): string => (e instanceof ApiError && (w.mail.reasons[e.code ?? ''] ?? w.chats.reasons[e.code ?? ''] ?? w.people.reasons[e.code ?? ''] ?? w.documents.reasons[e.code ?? ''])) || errorText(e)
 
 interface Source<T> {
   /** Identifies what is loaded. The value of another key is never shown. */

@@ -16,7 +16,7 @@
 
   const life = $derived(lake.history)
   const sections = $derived([
-    ...sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'chats', 'people', 'vitals'].includes(page)),
+    ...sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'chats', 'people', 'vitals', 'documents'].includes(page)),
     ...(devices.all?.length ? (['geofences', 'family'] as const) : []),
   ])
   const now = today()

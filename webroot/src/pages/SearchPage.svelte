@@ -39,7 +39,7 @@
   const text = $derived(router.route.find ?? '')
   const options = $derived(router.route.search ?? {})
   const like = $derived(options.like)
-  const key = $derived(formatRoute({ ...withOptions(router.route, { record: undefined }), photo: '' }))
+  const key = $derived(formatRoute({ ...withOptions(router.route, { record: undefined }), photo: '', document: undefined }))
   const request = $derived(requestOf(router.route, hereOn(today()).zone))
   const isActive = $derived(!!request || !!text.trim())
   const isGrouped = ({ kind, sort, like }: SearchOptions) => !kind && !sort && !like

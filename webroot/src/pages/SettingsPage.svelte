@@ -25,12 +25,14 @@
   import SearchIndex from '../settings/SearchIndex.svelte'
   import Section from '../settings/Section.svelte'
   import Streets from '../settings/Streets.svelte'
+  import TextRecognition from '../settings/TextRecognition.svelte'
   import Webhooks from '../settings/Webhooks.svelte'
   import { health } from '../state/health.svelte'
   import { imports } from '../state/imports.svelte'
   import { kinds } from '../state/kinds.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
+  import { router } from '../state/router.svelte'
   import { w } from '../words'
 
   /** What the person can choose, correct, keep and take along; its title is the state of the system. */
@@ -121,6 +123,7 @@
       {#if lake.isOwner}<Immich />{/if}
       <Streets />
       <SearchIndex />
+      <TextRecognition isTarget={router.route.id === 'ocr' && !!loaded} />
       <ApiKeys />
       <Webhooks />
       {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Camera from '@lucide/svelte/icons/camera'
+  import FileText from '@lucide/svelte/icons/file-text'
   import HeartPulse from '@lucide/svelte/icons/heart-pulse'
   import Images from '@lucide/svelte/icons/images'
   import Mail from '@lucide/svelte/icons/mail'
@@ -23,10 +24,10 @@
   /** Where each page belongs in the bar, and in the tabs of phones. */
   const HOME: Record<Page, Page> = {
     life: 'life', day: 'life', map: 'map', geofences: 'map', family: 'map', places: 'places', place: 'places', countries: 'places', trips: 'trips', trip: 'trips', years: 'years',
-    photos: 'photos', mail: 'mail', chats: 'chats', people: 'people', vitals: 'vitals',
+    photos: 'photos', mail: 'mail', chats: 'chats', people: 'people', vitals: 'vitals', documents: 'documents',
     memories: 'memories', search: 'memories', add: 'add', devices: 'settings', sharing: 'settings', zones: 'settings', settings: 'settings', status: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', accounts: 'settings', sessions: 'settings', audit: 'settings', about: 'settings', parts: 'settings',
   }
-  const ICONS: Partial<Record<Page, typeof MapIcon>> = { map: MapIcon, photos: Camera, mail: Mail, chats: MessageCircle, people: Users, vitals: HeartPulse }
+  const ICONS: Partial<Record<Page, typeof MapIcon>> = { map: MapIcon, photos: Camera, mail: Mail, chats: MessageCircle, people: Users, vitals: HeartPulse, documents: FileText }
 
   let width = $state(0)
   const here = $derived(HOME[router.route.page])

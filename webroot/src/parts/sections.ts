@@ -21,6 +21,7 @@ export function sectionsOf(summary: Pick<Summary, 'features' | 'located'> | unde
     ['chats', hasChats(summary)],
     ['people', kinds.includes('contact') || kinds.includes('message') || hasChats(summary)],
     ['vitals', kinds.some((kind) => HEALTH.test(kind))],
+    ['documents', kinds.includes('document') || kinds.includes('message')],
   ]
   return sections.flatMap(([page, hasData]) => (hasData ? [page] : []))
 }

@@ -14,18 +14,18 @@ export class Picture {
   code = $state('')
 
   /** `id` gives undefined while nothing is to be loaded, and null if the photo has no file. */
-  constructor(id: () => string | null | undefined, size: ThumbnailSize) {
+  constructor(id: () => string | null | undefined, size: ThumbnailSize, read = thumbnail) {
     const wanted = $derived(id())
-    $effect(() => this.#load(wanted, size))
+    $effect(() => this.#load(wanted, size, read))
   }
 
-  #load(id: string | null | undefined, size: ThumbnailSize): () => void {
+  #load(id: string | null | undefined, size: ThumbnailSize, read: typeof thumbnail): () => void {
     const stop = new AbortController()
     let url = ''
     let timer: ReturnType<typeof setTimeout> | undefined
     const attempt = async (file: string) => {
       try {
-        const blob = await (size === 256 ? smallThumbnail(file, stop.signal) : thumbnail(file, size, stop.signal))
+        const blob = await (size === 256 ? smallThumbnail(file, stop.signal, read) : read(file, size, stop.signal))
         if (!stop.signal.aborted) this.#show((url = URL.createObjectURL(blob)), '', '')
       } catch (e) {
         if (stop.signal.aborted) return

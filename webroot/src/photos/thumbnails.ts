@@ -22,12 +22,12 @@ function turn(signal: AbortSignal): Promise<void> {
 }
 
 /** A small thumbnail: from memory, or from the server when it is its turn. */
-export async function smallThumbnail(id: string, signal: AbortSignal): Promise<Blob> {
+export async function smallThumbnail(id: string, signal: AbortSignal, read = thumbnail): Promise<Blob> {
   let blob = kept.get(id)
   if (!blob) {
     await turn(signal)
     try {
-      blob = await thumbnail(id, 256, signal)
+      blob = await read(id, 256, signal)
     } finally {
       running--
       waiting.values().next().value?.()

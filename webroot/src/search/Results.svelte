@@ -30,7 +30,7 @@
   const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? (isBelowAnswer ? undefined : shown[0]))
   const arePhotos = (all: Row[]) => all.length > 0 && all.every((row) => row.kind === 'media')
   const isInGrid = (row: Row) => arePhotos(list ?? [row])
-  const routeOf = (row: Row): Route => (isInGrid(row) ? { ...router.route, photo: row.id } : row.to) ?? withOptions(router.route, { record: row.id })
+  const routeOf = (row: Row): Route => (isInGrid(row) ? { ...router.route, photo: row.id } : row.document ? { ...router.route, document: row.document } : row.to) ?? withOptions(router.route, { record: row.id })
   const onlyKind = (kind: string) => formatRoute(withOptions(router.route, { kind }))
 
   $effect(() => {
@@ -53,7 +53,7 @@
     const inField = target.matches('input[type=search]')
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]
     openWhenLoaded = false
-    if (router.route.photo || e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
+    if (router.route.photo || router.route.document || e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
     if (step && shown.length) void move(step, inField)
     else if (e.key !== 'Enter' || !(inField || target.matches('body, main'))) return
     else if (selected && !selected.id) router.navigate(routeOf(selected))

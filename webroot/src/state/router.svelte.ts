@@ -6,10 +6,13 @@ class Router {
   route = $state.raw<Route>(parseRoute(location.hash))
   /** The last route of the map, for the link back to it. */
   lastMap = $state.raw<Route>({ page: 'map' })
+  /** The hash before the latest navigation. */
+  previous = ''
 
   constructor() {
     this.#rememberMap()
     addEventListener('hashchange', () => {
+      this.previous = formatRoute(this.route)
       this.route = parseRoute(location.hash)
       this.#rememberMap()
     })
@@ -44,3 +47,6 @@ export const router = new Router()
 
 /** The address of a page. */
 export const href = (page: Page, id?: string | number): string => formatRoute(id === undefined ? { page } : { page, id: String(id) })
+
+/** The address that opens a document over the current page. */
+export const linkToDocument = (id: string): string => formatRoute({ ...router.route, document: { id } })

@@ -7,6 +7,7 @@ import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { chats } from './de-chats'
+import { documents } from './de-documents'
 import { answers } from './de-answers'
 import { listening } from './de-listening'
 import { mail } from './de-mail'
@@ -85,7 +86,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', countries: 'Tage pro Land', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit',
+    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', documents: 'Dokumente',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   },
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
@@ -155,7 +156,7 @@ export const de: Words = {
     choose: 'Dateien auswählen',
     example: 'Beispieldaten ansehen',
     preparing: 'Beispieldaten werden erstellt …',
-    private: 'Google Takeout, Fotos, GPS-Tracks, Gesundheitsdaten und E-Mails. Alles bleibt auf diesem Server.',
+    private: 'Google Takeout, Fotos, GPS-Tracks, Gesundheitsdaten, E-Mails und Dokumente. Alles bleibt auf diesem Server.',
     where: 'Wo finde ich meine Daten?',
     ribbon: 'Vorschau mit Beispieldaten: eine Zeile pro Jahr, ein Strich pro Nacht.',
   },
@@ -386,6 +387,7 @@ export const de: Words = {
   photos,
   mail,
   chats,
+  documents,
   answers,
   listening,
   people,

@@ -7,6 +7,7 @@ import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { chats } from './en-chats'
+import { documents } from './en-documents'
 import { answers } from './en-answers'
 import { listening } from './en-listening'
 import { mail } from './en-mail'
@@ -78,7 +79,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', countries: 'Days per country', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health',
+    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health', documents: 'Documents',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   },
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
@@ -148,7 +149,7 @@ export const en = {
     choose: 'Choose files',
     example: 'Try sample data',
     preparing: 'Preparing sample data…',
-    private: 'Google Takeout, photos, GPS tracks, health data and emails. Everything stays on this server.',
+    private: 'Google Takeout, photos, GPS tracks, health data, emails and documents. Everything stays on this server.',
     where: 'Where do I find my data?',
     ribbon: 'Preview with sample data: one row per year, one mark per night.',
   },
@@ -383,6 +384,7 @@ export const en = {
   photos,
   mail,
   chats,
+  documents,
   answers,
   listening,
   people,

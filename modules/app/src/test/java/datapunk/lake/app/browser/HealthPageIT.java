@@ -61,7 +61,7 @@ class HealthPageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("7,953 steps");
             assertEquals(
-                    List.of("Life", "Years", "Email", "People", "Health"),
+                    List.of("Life", "Years", "Email", "People", "Health", "Documents"),
                     session.page.locator("header nav a").allInnerTexts());
             session.assertAccessible();
             session.page.keyboard().press("g");

@@ -1,0 +1,122 @@
+<script lang="ts">
+  import Download from '@lucide/svelte/icons/download'
+  import X from '@lucide/svelte/icons/x'
+  import { type DocumentDetails, readDocument, readOriginal } from '../api/documents'
+  import { ApiError, errorText } from '../api/http'
+  import { explainState, formatDay } from '../logic/documents'
+  import { isTyping } from '../logic/keys'
+  import { reasonOf } from '../logic/photos'
+  import { formatRoute } from '../logic/url'
+  import { Loaded } from '../mail/loaded.svelte'
+  import LoadState from '../mail/LoadState.svelte'
+  import ItemActions from '../parts/ItemActions.svelte'
+  import { saveAs } from '../settings/saveFile'
+  import { router } from '../state/router.svelte'
+  import { w } from '../words'
+  import { bytes } from '../words/format'
+  import Origin from './Origin.svelte'
+  import Pages from './Pages.svelte'
+
+  /** Shows the document that the address names, over any page. Another document needs a new instance. */
+  const id = router.route.document?.id ?? ''
+  const isOwnItem = !id.includes('.')
+  const cameFromPage = router.previous === formatRoute({ ...router.route, document: undefined })
+  const titleId = $props.id()
+  const d = w.documents
+  const loaded = new Loaded<DocumentDetails>({ key: () => id, load: (signal) => readDocument(id, signal), isPending: (found) => found.state === 'pending' })
+  let dialog: HTMLDialogElement
+  let pages = $state<ReturnType<typeof Pages>>()
+  let isDownloading = $state(false)
+  let failure = $state('')
+
+  const file = $derived(loaded.value)
+
+  $effect(() => dialog.showModal())
+
+  const onclose = () => (cameFromPage ? history.back() : router.update({ document: undefined }))
+
+  async function download(name: string) {
+    if (isDownloading) return
+    ;[isDownloading, failure] = [true, '']
+    await readOriginal(id).then((blob) => saveAs(name, blob), (e: unknown) => (failure = reasonOf(e instanceof ApiError ? e.code : '', errorText(e))))
+    isDownloading = false
+  }
+
+  /** The page below must not react to keys. */
+  function onkeydown(e: KeyboardEvent) {
+    e.stopPropagation()
+    if (!(e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || isTyping(e.target) || dialog.querySelector('dialog[open]'))) pages?.handleKey(e)
+  }
+</script>
+
+<dialog bind:this={dialog} {onclose} {onkeydown} aria-labelledby={titleId} data-testid="document-viewer">
+  <div class="title">
+    <h2 id={titleId} title={file?.name}><bdi>{file?.name ?? w.pages.documents}</bdi></h2>
+    {#if file}
+      <button class="button plain icon tool" aria-label={d.download} title={d.download} aria-busy={isDownloading} onclick={() => download(file.name)}><Download size={20} strokeWidth={1.75} /></button>
+      {#if isOwnItem}<ItemActions ids={[id]} title={file.name} iconsOnly ondone={() => dialog?.close()} />{/if}
+    {/if}
+    <button class="button plain icon tool" aria-label={w.close} title={w.close} onclick={() => dialog.close()}><X size={20} strokeWidth={1.75} /></button>
+  </div>
+  <div class="about small">
+    <LoadState of={loaded} />
+    {#if file}
+      <p class="dim">{[d.types[file.type], file.bytes > 0 && bytes(file.bytes), !file.message && formatDay(file)].filter(Boolean).join(' · ')}</p>
+      {#if file.message}<Origin {file} />{/if}
+      {#if file.copies.length}<details><summary>{d.copies(file.copies.length)}</summary>{#each file.copies as copy, i (i)}<Origin file={copy} />{/each}</details>{/if}
+      {#if file.state !== 'ready' || file.truncated}
+        <p class="notice" role="status">{explainState(file) || d.truncated} {#if file.state === 'needs-ocr'}<a class="button" href="#/settings/ocr">{d.ocr.settings}</a>{/if}</p>
+      {/if}
+      {#if failure}<p class="wrong" role="alert">{failure}</p>{/if}
+    {/if}
+  </div>
+  {#if file}<Pages bind:this={pages} {file} />{/if}
+</dialog>
+
+<style>
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    max-width: none;
+    height: 100%;
+    max-height: none;
+    padding: 0 0 env(safe-area-inset-bottom);
+    border-radius: 0;
+    background: var(--ground);
+  }
+
+  .title {
+    display: flex;
+    align-items: center;
+    padding: var(--s8) var(--s8) 0 var(--s16);
+  }
+
+  h2 {
+    flex: 1;
+    max-height: 2lh;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+  }
+
+  .about {
+    max-height: 35%;
+    padding: 0 var(--s16) var(--s8);
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+
+  summary {
+    padding: 2px 0;
+    cursor: pointer;
+  }
+
+  .notice {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s4) var(--s12);
+    margin-top: var(--s4);
+    font: var(--t16);
+  }
+</style>
