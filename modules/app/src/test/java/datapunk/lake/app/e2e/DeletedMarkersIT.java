@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.LakeHttp.Upload;
+import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import datapunk.lake.testkit.TestServers;
@@ -42,6 +43,7 @@ class DeletedMarkersIT {
     private static final List<String> MARKERS = List.of(
             "krellsubject",
             "zorbbody",
+            "plimattachment",
             "vintsender",
             "quoxcaption",
             "wumpphoto",
@@ -50,14 +52,13 @@ class DeletedMarkersIT {
             "yarktrack",
             TOWN,
             LATITUDE);
-    private static final String EMAIL = """
+    private static final String EMAIL =
+            """
             From: vintsender@example.org
             Subject: Diagnosis krellsubject
             Date: Sat, 6 May 2023 15:00:00 +0000
             Message-ID: <1@example.org>
-
-            The result is zorbbody.
-            """;
+            """ + DocumentTextIT.attach("The result is zorbbody.", PdfWriter.write("plimattachment"));
     private static final String CALENDAR = """
             BEGIN:VCALENDAR
             BEGIN:VEVENT
