@@ -61,7 +61,7 @@ public final class SampleTakeout {
         write(file, first, last, false);
     }
 
-    /** The same, perhaps with a picture for each photo. Without pictures, a photo is only its sidecar. */
+    /** The same, perhaps with PDFs and a picture for each photo. Without pictures, a photo is only its sidecar. */
     public static void write(Path file, Year first, Year last, boolean withPictures) throws IOException {
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
             write(out, first, last, withPictures);
@@ -122,7 +122,10 @@ public final class SampleTakeout {
         }
         put("Takeout/Google Account/SubscriberInfo.html", OtherFiles.subscriber());
         put("Takeout/Discover/Follows.txt", "Hiking\nRailways\nMaps\n");
-        everyday.write(this::put, withPictures ? Optional.of(this::putBytes) : Optional.empty());
+        everyday.write(
+                this::put,
+                withPictures ? Optional.of(this::putBytes) : Optional.empty(),
+                tracker.isEmpty() ? Optional.of(PdfWriter::write) : Optional.empty());
     }
 
     private void tell(SampleLife.Listener listener) throws IOException {

@@ -150,6 +150,14 @@ class SampleTakeoutTest {
     }
 
     @Test
+    void journeysHaveTicketsAndInvoices() {
+        assertTrue(entries.keySet().stream().anyMatch(name -> name.startsWith("Takeout/Drive/Travel/Invoice ")));
+        assertTrue(
+                new String(entries.get("Takeout/Mail/All mail Including Spam and Trash.mbox"), StandardCharsets.UTF_8)
+                        .contains("filename=\"Ticket "));
+    }
+
+    @Test
     void theHikeGoesUpTheFaulhorn() {
         String gpx = new String(
                 entries.get("Takeout/Drive/Tracks/2021-07-24 First to Schynige Platte.gpx"), StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.files.BodyFiles;
 import datapunk.lake.sample.everyday.files.BodyPoint;
+import datapunk.lake.sample.everyday.files.Paper;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
@@ -12,8 +13,11 @@ import java.io.IOException;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -114,13 +118,28 @@ public final class Everyday {
 
     /** Ends the life and writes its files. */
     public void write(ThingFiles.Files files) throws IOException {
-        write(files, Optional.empty());
+        write(files, Optional.empty(), Optional.empty());
     }
 
-    /** The same, perhaps with the pictures of its photos. */
-    public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures) throws IOException {
+    /** The same, perhaps with the pictures of its photos. Tickets and invoices need both those and a printer. */
+    public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures, Optional<Paper.Printer> printer)
+            throws IOException {
         List<Thing> all = end();
-        ThingFiles.write(all, files);
+        Map<Long, ThingFiles.Attachment> attachments = new HashMap<>();
+        if (pictures.isPresent() && printer.isPresent()) {
+            for (Paper paper : plans.listPapers(first, end)) {
+                byte[] pdf = paper.print(printer.get());
+                if (paper.isAttached()) {
+                    attachments.put(
+                            paper.second(),
+                            new ThingFiles.Attachment(
+                                    paper.name(), Base64.getMimeEncoder().encodeToString(pdf)));
+                } else {
+                    pictures.get().put("Takeout/Drive/Travel/" + paper.name(), pdf);
+                }
+            }
+        }
+        ThingFiles.write(all, attachments, files);
         BodyFiles.write(bodyPoints(), files);
         if (pictures.isPresent()) {
             ThingFiles.writePictures(all, pictures.get());

@@ -2,6 +2,8 @@ package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.Journey.Bed;
 import datapunk.lake.sample.everyday.Phrases.Occasion;
+import datapunk.lake.sample.everyday.files.Conversation;
+import datapunk.lake.sample.everyday.files.Paper;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Appointment;
 import datapunk.lake.sample.everyday.files.Thing.Mail;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What comes before a journey: questions, tickets, a bed, a packed bag, and letters of who waits at the other end. */
 final class TravelPlans {
@@ -29,9 +32,11 @@ final class TravelPlans {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
     private static final int FLIGHT_NUMBERS = 900;
     private static final int WEEKEND = 3;
+    private static final int PAPERS = 6;
 
     private final Phrases phrases;
     private final Correspondence mails;
+    private final List<Paper> papers = new ArrayList<>();
 
     TravelPlans(Phrases phrases, Correspondence mails) {
         this.phrases = phrases;
@@ -47,7 +52,9 @@ final class TravelPlans {
         int daysBefore = isWeekend ? random.between(16, 40) : random.between(40, 95);
         long booked = Clocks.second(home, leaving.minusDays(daysBefore), random.between(19.0, 22));
 
-        things.accept(tickets(journey, booked, new Occasion(leaving, random)));
+        Mail tickets = tickets(journey, booked, new Occasion(leaving, random));
+        things.accept(tickets);
+        papers.add(issueTicket(tickets));
         for (Trip ride : journey.rides()) {
             things.accept(appointment(ride));
         }
@@ -62,6 +69,48 @@ final class TravelPlans {
         if (first.address().name().startsWith("Maja")) {
             letters(journey, home, random, things);
         }
+    }
+
+    /** The latest tickets and the latest invoices of a period. */
+    List<Paper> listPapers(long first, long end) {
+        return Stream.of(true, false)
+                .flatMap(attached -> papers.reversed().stream()
+                        .filter(paper ->
+                                paper.isAttached() == attached && paper.second() >= first && paper.second() < end)
+                        .limit(PAPERS))
+                .toList();
+    }
+
+    private static Paper issueTicket(Mail mail) {
+        String code = Long.toString(mail.second(), Character.MAX_RADIX).toUpperCase(Locale.ROOT);
+        String text = String.join(
+                "\n",
+                mail.from(),
+                "",
+                "Ticket",
+                "Booking reference\t" + code,
+                "Passenger\t" + Conversation.OWNER,
+                "Seat\t" + (1 + mail.second() % 30) + "A",
+                "",
+                mail.text().replace(": ", "\n").replace(". ", ".\n"));
+        return new Paper(mail.second(), "Ticket " + code + ".pdf", text, true);
+    }
+
+    private static Paper issueInvoice(Bed bed, long booked) {
+        String number = bed.departure().getYear() + "-" + (1000 + booked % 9000);
+        long rate = 60 + booked % 50;
+        String text = String.join(
+                "\n",
+                bed.address().name(),
+                "",
+                "Invoice\t" + number,
+                "Guest\t" + Conversation.OWNER,
+                "Arrival\t" + DAY.format(bed.arrival()),
+                "Departure\t" + DAY.format(bed.departure()),
+                "",
+                "Nights with breakfast\t" + bed.nights() + " × EUR " + rate,
+                "Total, paid by card\tEUR " + bed.nights() * rate);
+        return new Paper(Clocks.second(bed.address(), bed.departure(), 10), "Invoice " + number + ".pdf", text, false);
     }
 
     /** One mail with all flights or long train rides. */
@@ -128,6 +177,7 @@ final class TravelPlans {
             parts.add("%s, %s to %s"
                     .formatted(bed.address().name(), DAY.format(bed.arrival()), DAY.format(bed.departure())));
             things.accept(mails.received(booked, parts, TRAVEL));
+            papers.add(issueInvoice(bed, booked));
         });
         phrases.any("away", occasion)
                 .ifPresent(parts -> things.accept(

@@ -9,6 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** The mbox file of a Takeout, with the newest mail first. */
 final class Mailbox {
@@ -26,13 +28,13 @@ final class Mailbox {
     private Mailbox() {}
 
     /** All mails as one text. */
-    static String text(List<Mail> mails) {
+    static String text(List<Mail> mails, Map<Long, ThingFiles.Attachment> attachments) {
         StringBuilder text = new StringBuilder();
-        mails.reversed().forEach(mail -> add(mail, text));
+        mails.reversed().forEach(mail -> add(mail, Optional.ofNullable(attachments.get(mail.second())), text));
         return text.toString();
     }
 
-    private static void add(Mail mail, StringBuilder text) {
+    private static void add(Mail mail, Optional<ThingFiles.Attachment> attachment, StringBuilder text) {
         Instant time = Instant.ofEpochSecond(mail.second());
         line(text, "From " + number(mail.second()) + "@xxx " + SEPARATOR.format(time));
         line(text, "X-GM-THRID: " + number(mail.conversation()));
@@ -46,12 +48,18 @@ final class Mailbox {
         line(text, "From: " + mail.from());
         line(text, "To: " + mail.to());
         line(text, "MIME-Version: 1.0");
+        attachment.ifPresent(_ -> line(text, "Content-Type: multipart/mixed; boundary=part\r\n\r\n--part"));
         line(text, "Content-Type: text/plain; charset=\"UTF-8\"");
         line(text, "Content-Transfer-Encoding: 8bit");
         line(text, "");
         for (String line : mail.text().split("\n", -1)) {
             line(text, line.startsWith("From ") ? ">" + line : line);
         }
+        attachment.ifPresent(pdf -> {
+            line(text, "--part\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64");
+            line(text, "Content-Disposition: attachment; filename=\"" + pdf.name() + "\"\r\n");
+            line(text, pdf.base64() + "\r\n--part--");
+        });
         line(text, "");
     }
 

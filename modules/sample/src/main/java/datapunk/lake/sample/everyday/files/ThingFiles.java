@@ -13,6 +13,7 @@ import datapunk.lake.sample.everyday.files.Thing.Workout;
 import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** Writes things into the files in which a Takeout or the export of a chat has them. */
 public final class ThingFiles {
@@ -25,12 +26,15 @@ public final class ThingFiles {
         void put(String name, String text) throws IOException;
     }
 
-    /** Receives pictures. */
+    /** Receives pictures and other binary files. */
     @FunctionalInterface
     public interface Pictures {
         /** Stores a file under a name with its folders. */
-        void put(String name, byte[] png) throws IOException;
+        void put(String name, byte[] bytes) throws IOException;
     }
+
+    /** A PDF in a mail. */
+    public record Attachment(String name, String base64) {}
 
     /** Draws a picture for each photo. Like many in a real Takeout, it has its time and position only in its sidecar. */
     public static void writePictures(List<Thing> things, Pictures pictures) throws IOException {
@@ -44,8 +48,8 @@ public final class ThingFiles {
         ChatFiles.writePictures(only(Thing.Chat.class, things), pictures);
     }
 
-    /** Writes all things, which are in order of time. */
-    public static void write(List<Thing> things, Files files) throws IOException {
+    /** Writes all things, which are in order of time, with the attachments of mails by their second. */
+    public static void write(List<Thing> things, Map<Long, Attachment> attachments, Files files) throws IOException {
         for (Photo photo : only(Photo.class, things)) {
             files.put(JsonFiles.name(photo), JsonFiles.photo(photo));
         }
@@ -56,7 +60,9 @@ public final class ThingFiles {
             files.put(WorkoutFile.name(workout), WorkoutFile.text(workout));
         }
         StepFiles.write(only(Steps.class, things), files);
-        files.put("Takeout/Mail/All mail Including Spam and Trash.mbox", Mailbox.text(only(Mail.class, things)));
+        files.put(
+                "Takeout/Mail/All mail Including Spam and Trash.mbox",
+                Mailbox.text(only(Mail.class, things), attachments));
         var contacts = AddressBook.of(only(Mail.class, things));
         if (!contacts.people().isEmpty()) {
             files.put("Takeout/Contacts/My Contacts/My Contacts.vcf", contacts.vcards());

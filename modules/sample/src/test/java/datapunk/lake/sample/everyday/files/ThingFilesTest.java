@@ -24,7 +24,7 @@ class ThingFilesTest {
 
     private static Map<String, String> files(Thing... things) throws IOException {
         Map<String, String> files = new TreeMap<>();
-        ThingFiles.write(List.of(things), files::put);
+        ThingFiles.write(List.of(things), Map.of(), files::put);
         return files;
     }
 
