@@ -35,6 +35,7 @@ public final class Columns {
     private static final String TEXT = "text";
     private static final String KEY = "key";
     private static final String MILLIS = "millis";
+    private static final String CREATED = "created";
     private static final Set<String> UNANSWERED_TYPES = Set.of("missed", "rejected", "blocked", "voicemail");
     private static final List<Language> LANGUAGES = List.of(Language.values());
     private static final int KIND_MASK = 63;
@@ -47,6 +48,7 @@ public final class Columns {
     private final NumericDocValues versions;
     private final NumericDocValues texts;
     private final NumericDocValues millis;
+    private final NumericDocValues created;
     private final BinaryDocValues keys;
     private final BinaryDocValues plays;
     private final LeafReader segment;
@@ -63,6 +65,7 @@ public final class Columns {
         versions = DocValues.getNumeric(segment, VERSION);
         texts = DocValues.getNumeric(segment, TEXT);
         millis = DocValues.getNumeric(segment, MILLIS);
+        created = DocValues.getNumeric(segment, CREATED);
         keys = DocValues.getBinary(segment, KEY);
         plays = DocValues.getBinary(segment, IndexedPlay.FIELD);
     }
@@ -81,6 +84,10 @@ public final class Columns {
             boolean isUnanswered = UNANSWERED_TYPES.contains(call.getOrDefault("call", ""));
             fields.add(new NumericDocValuesField(
                     MILLIS, isUnanswered ? UNANSWERED : Long.parseLong(call.getOrDefault("millis", "0"))));
+        }
+        if (item.kind() == ObservationKind.DOCUMENT && !item.files().isEmpty()) {
+            fields.add(
+                    new NumericDocValuesField(CREATED, item.files().getFirst().created()));
         }
         ByteBuffer bytes = ByteBuffer.allocate(24)
                 .putInt(key.stream())
@@ -107,10 +114,15 @@ public final class Columns {
         return LANGUAGES.get(docFlags >> LANGUAGE_SHIFT);
     }
 
-    /** Its time in UTC millimillis, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */
+    /** Its time in UTC milliseconds, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */
     public long time(long offset) throws IOException {
         long time = value(times);
         return isWallClock() && time != FeedItem.NO_TIME ? time - offset : time;
+    }
+
+    /** Reads the time that the file of a document states, or {@link FeedItem#NO_TIME}. It is not part of the key. */
+    public long readCreated() throws IOException {
+        return created.advanceExact(doc) ? created.longValue() : FeedItem.NO_TIME;
     }
 
     /** See {@link FeedItem#wallClock}. */

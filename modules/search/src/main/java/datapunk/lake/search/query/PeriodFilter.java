@@ -57,6 +57,9 @@ final class PeriodFilter {
     /** Returns the time by which a document is filtered, counted and sorted. */
     long readTime(Columns document, long offset) throws IOException {
         long time = document.time(offset);
+        if (time == FeedItem.NO_TIME) {
+            return document.readCreated();
+        }
         return (PLACE & (1L << document.kind())) == 0 ? time : findVisit(document.version(), time);
     }
 

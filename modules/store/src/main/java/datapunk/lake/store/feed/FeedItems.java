@@ -154,7 +154,8 @@ final class FeedItems {
                                 file.getInteger(0),
                                 Objects.requireNonNullElse(file.getString(3), ""),
                                 file.getBoolean(1),
-                                file.getString(2)))
+                                file.getString(2),
+                                file.getLong(4)))
                         .toList();
     }
 

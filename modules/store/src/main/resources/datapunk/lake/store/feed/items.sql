@@ -46,7 +46,8 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
                then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end,
        case when %2$s and i.text_hashes is not null then
            (select json_agg(json_build_array(d.number, d.pages > 0, d.text,
-                                             case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end)
+                                             case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end,
+                                             mail_millis(coalesce(d.created, '-infinity')))
                             order by d.number, d.item)
             from document_text d
             where d.item = any (i.text_items) and d.shard_key = $1 and (d.number = 0 or d.t = i.t) and d.text is not null) end

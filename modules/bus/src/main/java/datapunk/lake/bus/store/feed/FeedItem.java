@@ -40,8 +40,9 @@ public record FeedItem(
      * The text of a file, with a form feed between pages.
      *
      * @param number the position of an attachment, or 0 for the item's own file, which has no name here
+     * @param created the time that the file states, or {@link #NO_TIME}
      */
-    public record FileText(int number, String name, boolean hasPages, String text) {
+    public record FileText(int number, String name, boolean hasPages, String text, long created) {
         /** Splits the text into its pages. */
         public List<String> splitPages() {
             return List.of(text.split("\f", -1));
