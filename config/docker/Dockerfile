@@ -16,7 +16,7 @@ FROM debian:13-slim
 RUN mkdir -p /usr/share/man/man1 \
     && apt-get update \
     && apt-get install -y --no-install-recommends openjdk-25-jre-headless postgresql-client-17 curl \
-        libvips-tools ffmpeg \
+        libvips-tools ffmpeg poppler-utils catdoc tesseract-ocr tesseract-ocr-deu \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 10001 --user-group --create-home lake \
     && install -d -o lake -g lake -m 700 /data \

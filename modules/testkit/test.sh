@@ -219,6 +219,7 @@ if [ -z "$fast$lint_only" ]; then
   have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
   have strace || ! can_install || want strace
   want_decoders
+  ! have tesseract || tesseract --list-langs 2>/dev/null | grep -qx deu || want tesseract-ocr-deu
   have exiftool || want libimage-exiftool-perl
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer

@@ -11,6 +11,7 @@ import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.media.document.DocumentTools;
 import datapunk.lake.media.image.Tools;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
@@ -76,6 +77,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
         findings.addAll(ArchiveFindings.of(config));
         findings.addAll(DecoderFindings.of(Tools.installed()));
+        findings.addAll(DecoderFindings.of(DocumentTools.installed()));
         boolean fit = true;
         var json = new JsonArray();
         for (Finding f : findings) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.media.document.DocumentTools;
 import datapunk.lake.media.image.Tools;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,6 +43,11 @@ class MediaCommandTest {
 
     @Test
     void missingDecodersAreNamedWithTheirPackages() {
+        assertEquals(
+                List.of("poppler-utils", "catdoc", "tesseract-ocr tesseract-ocr-deu"),
+                DecoderFindings.of(DocumentTools.in("")).stream()
+                        .map(one -> one.mend().replace("sudo apt-get install ", ""))
+                        .toList());
         assertEquals(
                 List.of("false sudo apt-get install libvips-tools", "false sudo apt-get install ffmpeg"),
                 DecoderFindings.of(Tools.in("")).stream()
