@@ -121,7 +121,7 @@ final class MediaVerticle extends VerticleBase {
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
-        documents = new DocumentService(workspace, DocumentTools.installed(), database, this::checkHealth);
+        documents = new DocumentService(workspace, DocumentTools.installed(), copies, database, this::checkHealth);
         renderingLanes = new AccountLanes(
                 "media-thumbnails",
                 THUMBNAIL_LANES,

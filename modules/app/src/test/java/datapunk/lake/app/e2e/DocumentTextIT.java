@@ -143,7 +143,7 @@ final class DocumentTextIT {
     void oneFileFromThreeSourcesIsListedOnceAndEachKeyFindsItsOwn() throws Exception {
         byte[] chat = "[23/05/2022, 11:10:00] Ada: \u200e<attached: 00000001-sent.pdf>\n".getBytes(UTF_8);
         load(
-                write("own.pdf", INVOICE),
+                write("own.tgz", MediaLake.tgz(Map.of("own.pdf", INVOICE))),
                 writeMailbox(INVOICE),
                 write(
                         "WhatsApp Chat - Ada.zip",
@@ -178,6 +178,7 @@ final class DocumentTextIT {
                             .getHeight());
         }
         assertFalse(readStoredText().contains("q7Zk"));
+        assertEquals(2, search("piano+in+2019&parse=true").size(), "the files have this date, but not the email");
     }
 
     @Test

@@ -6,6 +6,7 @@ import datapunk.lake.bus.media.DocumentStatus;
 import datapunk.lake.media.serve.FileWork;
 import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.work.AccountLanes;
+import datapunk.lake.media.work.Copies;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
@@ -29,11 +30,12 @@ public final class DocumentService {
     private final Job recognition;
 
     /** Calls {@code afterRun} whenever {@link #findProblem} may have changed. */
-    public DocumentService(Workspace workspace, DocumentTools tools, Database database, Runnable afterRun) {
+    public DocumentService(
+            Workspace workspace, DocumentTools tools, Copies copies, Database database, Runnable afterRun) {
         this.workspace = workspace;
         this.tools = tools;
         settings = new OcrSettings(workspace, tools);
-        texts = new TextBacklog(workspace, tools);
+        texts = new TextBacklog(workspace, tools, copies);
         ocrLanes = new AccountLanes(
                 "document-ocr",
                 OCR_ACCOUNTS_AT_ONCE,

@@ -19,6 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class OcrBacklog implements AccountLanes.Task {
     private static final Renderer.Target SCREENSHOT = new Renderer.Target(6000, 95, true);
 
+    /** A page takes seconds, and much longer while other work has priority. */
+    private static final int PATIENCE = 5;
+
     private final Workspace workspace;
     private final DocumentTools tools;
     private final OcrSettings settings;
@@ -26,7 +29,7 @@ final class OcrBacklog implements AccountLanes.Task {
 
     OcrBacklog(Workspace workspace, DocumentTools tools, OcrSettings settings) {
         this.workspace = workspace;
-        this.tools = tools;
+        this.tools = new DocumentTools(tools.programs(), tools.timeLimit().multipliedBy(PATIENCE));
         this.settings = settings;
     }
 
@@ -84,8 +87,9 @@ final class OcrBacklog implements AccountLanes.Task {
             }
         } catch (IOException | FaultException e) {
             // The text so far stays. The file is read again when it may be available.
-            var _ = DocumentFiles.explain(e);
-            batch.add(stored.with(read, new DocumentRow.Scans(pages, 0, "unavailable")));
+            TextState reason = DocumentFiles.explain(e);
+            Extraction kept = read.state() == TextState.READY ? read : read.withPages(reason, read.splitPages(), false);
+            batch.add(stored.with(kept, new DocumentRow.Scans(pages, 0, "unavailable")));
         }
     }
 

@@ -18,7 +18,7 @@ import org.jsoup.parser.Parser;
 
 /** Reads the documents that are zips of XML: Word, Excel, PowerPoint, OpenDocument and EPUB. */
 final class OfficeExtractor {
-    private static final int MAX_XML_BYTES = 12 << 20;
+    private static final int MAX_XML_BYTES = 32 << 20;
     private static final int MAX_METADATA_BYTES = 1 << 16;
     private static final Pattern TEXT_PART = Pattern.compile(
             "word/(document|header|footer|footnotes|endnotes|comments)\\d*\\.xml|ppt/slides/slide\\d+\\.xml|content\\.xml|.*\\.x?html?");
@@ -65,8 +65,7 @@ final class OfficeExtractor {
         this.isSpreadsheet = isSpreadsheet;
     }
 
-    /** Reads one file at a time, because this takes heap. */
-    static synchronized Extraction extract(Path file, Type type, int limit) {
+    static Extraction extract(Path file, Type type, int limit) {
         var pages = new PageCollector(limit);
         try (var zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             if (read(zip, "META-INF/manifest.xml", MAX_METADATA_BYTES).contains("encryption-data")

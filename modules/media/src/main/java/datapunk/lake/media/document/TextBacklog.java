@@ -2,10 +2,11 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.media.MediaStatus;
 import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.work.AccountLanes;
+import datapunk.lake.media.work.Copies;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
@@ -14,10 +15,11 @@ import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,13 +27,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Extracts the missing texts, of files first and then of attachments. A slow file takes only one lane. */
 final class TextBacklog implements AccountLanes.Task {
+    private static final Logger LOG = Logger.getLogger(TextBacklog.class.getName());
     private static final long MAX_BYTES = 256L << 20;
     private static final int LANES = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
 
@@ -39,12 +45,14 @@ final class TextBacklog implements AccountLanes.Task {
     private static final int MAX_QUEUED = 8;
 
     private final Workspace workspace;
+    private final Copies copies;
     private final TextExtractor extractor;
     private final Semaphore lanes = new Semaphore(LANES, true);
     private final Map<Owner, Boolean> retries = new ConcurrentHashMap<>();
     private final Set<Owner> visited = ConcurrentHashMap.newKeySet();
 
-    TextBacklog(Workspace workspace, DocumentTools tools) {
+    TextBacklog(Workspace workspace, DocumentTools tools, Copies copies) {
+        this.copies = copies;
         this.workspace = workspace;
         this.extractor = new TextExtractor(tools);
     }
@@ -94,23 +102,22 @@ final class TextBacklog implements AccountLanes.Task {
     private void extractAll(Owner owner, TextBatch batch, ExecutorCompletionService<List<DocumentRow>> work)
             throws IOException {
         Deque<List<DocumentRow>> waiting = new ArrayDeque<>();
-        Set<ItemId> running = new HashSet<>();
+        Map<Future<List<DocumentRow>>, List<DocumentRow>> running = new HashMap<>();
         try {
             while (true) {
                 if (waiting.isEmpty()) {
-                    waiting.addAll(listPending(
-                            owner,
-                            Stream.concat(batch.listItems(), running.stream().map(ItemId::item))));
+                    Stream<UUID> busy = running.values().stream()
+                            .map(rows -> rows.getFirst().id().item().item());
+                    waiting.addAll(listPending(owner, Stream.concat(batch.listItems(), busy)));
                 }
                 while (running.size() < MAX_QUEUED && !waiting.isEmpty()) {
                     List<DocumentRow> rows = waiting.removeFirst();
-                    running.add(rows.getFirst().id().item());
-                    var _ = work.submit(() -> extract(owner, rows));
+                    running.put(work.submit(() -> extract(owner, rows)), rows);
                 }
                 var done = running.isEmpty() ? null : work.poll(2, TimeUnit.SECONDS);
                 if (done != null) {
-                    running.remove(done.get().getFirst().id().item());
-                    done.get().forEach(batch::add);
+                    takeResult(done, Objects.requireNonNull(running.remove(done)))
+                            .forEach(batch::add);
                 } else if (!batch.flush() && running.isEmpty()) {
                     return;
                 }
@@ -118,14 +125,29 @@ final class TextBacklog implements AccountLanes.Task {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
+        }
+    }
+
+    /** A file on which a parser breaks must not come first in every later run. */
+    private static List<DocumentRow> takeResult(Future<List<DocumentRow>> done, List<DocumentRow> rows)
+            throws IOException, InterruptedException {
+        try {
+            return done.get();
         } catch (ExecutionException e) {
-            throw FileCache.unwrap(e);
+            if (e.getCause() instanceof IOException || e.getCause() instanceof FaultException) {
+                throw FileCache.unwrap(e);
+            }
+            LOG.log(Level.WARNING, "event=document-text-broken", e.getCause());
+            return rows.stream()
+                    .map(row -> row.withText(null, Extraction.withoutText(TextState.DAMAGED)))
+                    .toList();
         }
     }
 
     /** Lists the next documents by item, so that an email is parsed once. */
-    private Collection<List<DocumentRow>> listPending(Owner owner, Stream<UUID> busy) {
-        boolean isLocating = new MediaFiles(workspace).isLocating(owner);
+    private Collection<List<DocumentRow>> listPending(Owner owner, Stream<UUID> busy) throws IOException {
+        boolean isLocating = new MediaFiles(workspace).isLocating(owner)
+                || copies.status(owner).state() == MediaStatus.CopyState.RUNNING;
         return workspace
                 .catalogue()
                 .read("documents_pending", DocumentRow::read, owner.shard(), isLocating, busy.toArray(UUID[]::new))

@@ -38,7 +38,7 @@ record TextExtractor(DocumentTools tools) {
         }
         String start = head.latin1(MAX_SIGNATURE_OFFSET);
         if (start.startsWith("PK\3\4")) {
-            return OfficeExtractor.extract(file, type, limit);
+            return OfficeProcess.extract(folder, type, limit, tools.timeLimit());
         }
         if (start.startsWith(OLE) || start.startsWith("{\\rtf")) {
             return readLegacy(folder, start.startsWith(OLE) ? type : Type.WORD, limit);

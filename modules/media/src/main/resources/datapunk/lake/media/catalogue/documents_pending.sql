@@ -1,4 +1,4 @@
--- The next documents to extract, except those of some items ($3). $2: whether files are still being located.
+-- The next documents to extract, except those of some items ($3). $2: whether files are still being located or copied.
 select d.*, mail_millis(d.t) as millis,
        (select count(*)::int from document_text o where (o.item, o.t, o.shard_key) = (d.item, d.t, $1)) as files
 from (select * from document_text where state = 'PENDING' and shard_key = $1 order by t, item offset 0) d

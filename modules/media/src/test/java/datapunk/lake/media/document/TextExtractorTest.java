@@ -85,6 +85,13 @@ class TextExtractorTest {
     }
 
     @Test
+    void aFileThatExpandsBeyondTheLimitGivesItsStart() throws IOException {
+        assertEquals(
+                new Extraction(TextState.READY, "Anfänge", 0, true, null),
+                extract(Type.WORD, zip("word/document.xml", "<w:t>Anfänge</w:t>" + " ".repeat(33 << 20))));
+    }
+
+    @Test
     void listsOfPasswordsHaveNoText() throws IOException {
         String sheet = "site;password;|shop;hunter;|"
                 .replace(";", "<table:table-cell/>")

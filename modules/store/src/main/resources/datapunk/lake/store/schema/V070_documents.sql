@@ -27,7 +27,7 @@ create table document_text (
     text_hash      uuid,
     text           text,
     preview        bytea,
-    primary key (item, t, number, shard_key)
+    primary key (shard_key, item, t, number)
 ) with (toast_tuple_target = 256);
 create index document_text_state on document_text (state, shard_key, t, item);
 

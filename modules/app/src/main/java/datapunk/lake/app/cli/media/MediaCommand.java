@@ -14,10 +14,10 @@ import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows and starts the background work on the files of photos and emails. */
+/** Shows and starts the background work on the files of photos, documents and emails. */
 @Command(
         name = "media",
-        description = "Show the progress of thumbnails, or copy photos and emails out of tgz archives.",
+        description = "Show the progress of thumbnails, or copy photos, documents and emails out of tgz archives.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class MediaCommand implements Callable<Integer> {
     @Mixin
@@ -41,7 +41,9 @@ public final class MediaCommand implements Callable<Integer> {
         return run(options, MediaClient::copy);
     }
 
-    @Command(name = "scan", description = "Look for the files of all imports again, and retry failed thumbnails.")
+    @Command(
+            name = "scan",
+            description = "Look for the files of all imports again, and retry failed thumbnails and texts.")
     int scan(@Mixin GlobalOptions options) {
         return run(options, MediaClient::scan);
     }
@@ -61,7 +63,7 @@ public final class MediaCommand implements Callable<Integer> {
     static List<String> lines(JsonObject status) {
         List<String> lines = new ArrayList<>();
         if (status.getBoolean("locating")) {
-            lines.add("Locating the files of photos and emails.");
+            lines.add("Locating the files of photos, documents and emails.");
         }
         copyLine(status.getJsonObject("copy")).ifPresent(lines::add);
         if (status.getLong("unsavedUploads") > 0) {
