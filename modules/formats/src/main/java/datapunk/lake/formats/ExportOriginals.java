@@ -58,7 +58,8 @@ final class ExportOriginals implements FormatReader {
                     ByteBuffer.wrap(new Sha256().add(content.bytes()).bytes()).getLong();
             sink.count("files");
         }
-        sink.assumed("These are the originals of an export. They provide its photos and emails, and add no records.");
+        sink.assumed(
+                "These are the originals of an export. They provide its photos, documents and emails, and add no records.");
     }
 
     private void addListed(InputStream lines) throws IOException {

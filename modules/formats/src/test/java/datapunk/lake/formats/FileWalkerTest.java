@@ -281,7 +281,7 @@ final class FileWalkerTest {
     @Test
     void contentsWithoutAReaderAreDescribed() {
         assertDescribed("", "empty");
-        assertDescribed("%PDF-1.7", "PDF");
+        assertDescribed("Rar!", "RAR");
         assertDescribed("<!DOCTYPE html><html><title>Google Data Export Archive Contents</title>", "index page");
         assertDescribed("{}", "empty JSON");
         assertDescribed("[ ]", "empty JSON");

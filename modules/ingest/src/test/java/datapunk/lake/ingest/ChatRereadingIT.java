@@ -52,7 +52,7 @@ class ChatRereadingIT {
     }
 
     @Test
-    void documentsAndRefusedFilesBecomePlaysAndPosts() throws Exception {
+    void documentsBecomePlaysAndPosts() throws Exception {
         Path unpacked = Files.createDirectory(folder.resolve("exports"));
         List<String> names = List.of(
                 "spotify.json",
@@ -71,7 +71,7 @@ class ChatRereadingIT {
         }
         Path alone = Files.copy(SAMPLES.resolve("netflix-history.csv"), folder.resolve("history.csv"));
 
-        TestDatabase database = rereadWith(formats, List.of(unpacked, alone), names.size());
+        TestDatabase database = rereadWith(formats, List.of(unpacked, alone), names.size() + 1);
 
         assertEquals("22", database.queryText("select count(distinct (t, id)) from item"));
     }

@@ -402,10 +402,10 @@ class ImportIT {
     @Test
     void aFileWithoutAReaderFailsWithAReason() throws Exception {
         try (var lake = new RealLake(database)) {
-            Ledger ledger = lake.load(Files.writeString(folder.resolve("x.pdf"), "%PDF-1.4 hello"));
+            Ledger ledger = lake.load(Files.writeString(folder.resolve("x.rar"), "Rar!"));
 
             assertEquals(Status.FAILED, ledger.status());
-            assertTrue(ledger.message().orElseThrow().contains("PDF"));
+            assertTrue(ledger.message().orElseThrow().contains("RAR"));
             assertEquals(Status.FAILED, ledger.files().getFirst().status());
         }
     }

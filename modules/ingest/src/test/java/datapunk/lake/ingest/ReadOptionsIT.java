@@ -143,7 +143,7 @@ class ReadOptionsIT {
 
     @Test
     void rereadRepairsAFileThatWasRefused(@TempDir Path folder) throws Exception {
-        Path table = Files.writeString(folder.resolve("t.csv"), "time,lat,lon\n2021-04-03T10:00:00Z,48.1,11.5\n");
+        Path table = Files.writeString(folder.resolve("t.dat"), "time,lat,lon\n2021-04-03T10:00:00Z,48.1,11.5\n");
         UUID id;
         try (var lake = new RealLake(
                 database, new FormatReaders(List.of(READERS.lastResort().orElseThrow())), Clock.systemUTC())) {

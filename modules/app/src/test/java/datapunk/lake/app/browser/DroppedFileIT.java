@@ -81,19 +81,18 @@ class DroppedFileIT extends BrowserTestCase {
     }
 
     @Test
-    void aFileWithoutLocationsIsNamedForWhatItIs(@TempDir Path folder) throws IOException {
-        Path letter = Files.writeString(
-                folder.resolve("letter.pdf"), "%PDF-1.7\n%\u00e2\u00e3\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n");
+    void anUnsupportedFileIsNamedForWhatItIs(@TempDir Path folder) throws IOException {
+        Path letter = Files.writeString(folder.resolve("letter.rar"), "Rar!");
         try (BrowserSession session = signedIn(open(Screen.DESKTOP))) {
             session.go("#/add").drop(letter);
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=failed]")
-                    .filter(new Locator.FilterOptions().setHasText("letter.pdf"));
+                    .filter(new Locator.FilterOptions().setHasText("letter.rar"));
             ledger.waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
             ledger.getByText("Details").click();
-            ledger.getByText("This is a PDF document").first().waitFor();
+            ledger.getByText("This is a RAR archive").first().waitFor();
             ledger.getByText("Expected a Google Takeout").first().waitFor();
-            session.screenshot("pdf");
+            session.screenshot("rar");
         }
     }
 

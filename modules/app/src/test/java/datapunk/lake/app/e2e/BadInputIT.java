@@ -142,7 +142,7 @@ class BadInputIT {
 
     @Test
     void filesOfAnotherKindAreNamedForWhatTheyAre() {
-        refused(Takeout.file(folder.resolve("Records.json"), "%PDF-1.7\n%âãÏÓ\n1 0 obj"), "This is a PDF document");
+        refused(Takeout.file(folder.resolve("Records.json"), "Rar!"), "This is a RAR archive");
         refused(
                 Takeout.file(
                         folder.resolve("archive.html"),

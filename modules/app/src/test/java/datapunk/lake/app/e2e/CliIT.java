@@ -52,8 +52,8 @@ class CliIT {
                         Takeout.location(500_000_000, 80_000_000, 5, "2016-01-01T00:00:03Z")));
     }
 
-    private Path pdf() {
-        return Takeout.file(folder.resolve("ticket.pdf"), "%PDF-1.7\n");
+    private Path rar() {
+        return Takeout.file(folder.resolve("tracks.rar"), "Rar!");
     }
 
     @Test
@@ -82,10 +82,10 @@ class CliIT {
                     file.getJsonArray("rejects").encode());
             String id = line.getString("import");
 
-            var wrong = program.runProcess("import", "--json", pdf().toString());
+            var wrong = program.runProcess("import", "--json", rar().toString());
             assertEquals(1, wrong.code(), wrong::toString);
-            assertTrue(wrong.json().encode().contains("This is a PDF document"));
-            var mixed = program.run("import", "--json", good().toString(), pdf().toString());
+            assertTrue(wrong.json().encode().contains("This is a RAR archive"));
+            var mixed = program.run("import", "--json", good().toString(), rar().toString());
             assertEquals(1, mixed.code(), mixed::toString);
             assertEquals(2, mixed.json().getJsonArray("files").getJsonObject(0).getLong("duplicate"));
 

@@ -7,17 +7,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.ContentVisitor.Outcome;
+import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class DocumentReaderTest {
     private static final String DOCUMENTS = "in.bin!/* (document)";
+
+    @TempDir
+    Path folder;
 
     private static CollectingSink documents(Object... files) {
         return RecordingVisitor.of(TestArchives.zip(files)).sinks.get(DOCUMENTS);
@@ -122,8 +131,76 @@ final class DocumentReaderTest {
                 sink.items().stream().map(item -> item.texts().title()).toList());
     }
 
+    private RecordingVisitor readAlone(String name, Object content) throws IOException {
+        var visitor = new RecordingVisitor();
+        Path file = Files.write(
+                folder.resolve(name), content instanceof byte[] bytes ? bytes : TestArchives.text(content.toString()));
+        new FileWalker(FormatReaders.standard()).walk(file, name, visitor);
+        return visitor;
+    }
+
     @Test
-    void aFileByItselfIsExplainedInsteadAndTheSentenceSaysHowToKeepIt() {
+    void aDocumentOnItsOwnIsTheSameAsInAnArchive() throws IOException {
+        Map<String, Object> files = Map.of(
+                "a.pdf",
+                "%PDF-1.7",
+                "a.rtf",
+                "{\\rtf1 Hello}",
+                "a.txt",
+                "Make an encrypted backup.",
+                "a.csv",
+                "item;price\ntea;2\n",
+                "a.doc",
+                new byte[] {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0},
+                "a.docx",
+                TestArchives.zip("word/", "", "word/numbering.xml", "<a/>", "word/document.xml", "<a/>"),
+                "a.pptx",
+                TestArchives.zip("ppt/theme/theme1.xml", "<a/>", "ppt/presentation.xml", "<a/>"),
+                "a.odt",
+                TestArchives.zip("content.xml", "<a/>", "META-INF/", "", "META-INF/manifest.xml", "<a/>"));
+        for (var file : files.entrySet()) {
+            ItemRecord alone = readAlone(file.getKey(), file.getValue()).all().only(ObservationKind.DOCUMENT);
+            assertEquals(document(file.getKey(), file.getValue()).id(), alone.id(), file.getKey());
+        }
+    }
+
+    @Test
+    void otherFilesOnTheirOwnAreRefused() throws IOException {
+        Map<String, Object> files = Map.of(
+                "Records.json",
+                "Not found",
+                "empty.txt",
+                "",
+                "install",
+                "#!/bin/sh",
+                "a.csv",
+                "latitude,time\n52.1,12:00\n52.2,12:01\n",
+                "passwords.csv",
+                "url,username,password\na,b,c\n",
+                "Backups.txt",
+                "Your Timeline backups are encrypted",
+                "a.jar",
+                TestArchives.zip("META-INF/MANIFEST.MF", "x"));
+        for (var file : files.entrySet()) {
+            assertInstanceOf(
+                    Outcome.Failed.class,
+                    readAlone(file.getKey(), file.getValue()).outcome(file.getKey()),
+                    file.getKey());
+        }
+    }
+
+    @Test
+    void aFolderNamedWordDoesNotMakeAnOfficeFile() {
+        byte[] letter = TestArchives.storedZip("word/document.xml", "<a/>");
+        assertEquals(
+                2,
+                documents("word/a.docx", letter, "word/settings.xml", "<a/>")
+                        .items()
+                        .size());
+    }
+
+    @Test
+    void aTextWithAnUnknownExtensionIsRefusedAndTheSentenceSaysHowToKeepIt() {
         RecordingVisitor visitor = RecordingVisitor.of(TestArchives.text("Today, I read.\n"));
         String why = assertInstanceOf(Outcome.Failed.class, visitor.outcome("in.bin"))
                 .why();

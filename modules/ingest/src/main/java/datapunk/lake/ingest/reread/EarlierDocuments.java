@@ -6,24 +6,34 @@ import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.model.ObservationKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The contents in which an earlier import found documents, when its files are read again. If all files of such a content have
  * readers now, nothing enters it any more. It has to end empty then, or the lake would keep them as documents too.
  */
 public final class EarlierDocuments {
+    /** The media in an office file that was unpacked like an archive. They are part of its document now. */
+    private static final Pattern EMBEDDED =
+            Pattern.compile("(?i)\\.((doc|xls|ppt)[xm]|od[tsp]|epub)!/\\* \\((photo|video|sound)\\)$");
+
     private EarlierDocuments() {}
 
     /** These contents. @param ledger of the earlier import @param version of all readers of today together */
     public static List<ContentInfo> of(Ledger ledger, int version) {
-        return ledger.files().stream()
+        Stream<ContentInfo> documents = ledger.files().stream()
                 .filter(line -> line.observations().containsKey(ObservationKind.DOCUMENT.code()))
-                .map(line -> info(line, version))
-                .filter(ContentInfo::isWholeFolder)
-                .toList();
+                .map(line -> info(line, line.format(), version))
+                .filter(ContentInfo::isWholeFolder);
+        Stream<ContentInfo> embedded = ledger.files().stream()
+                .filter(line -> !line.observations().isEmpty()
+                        && EMBEDDED.matcher(line.path()).find())
+                .map(line -> info(line, "document", version));
+        return Stream.concat(documents, embedded).toList();
     }
 
-    private static ContentInfo info(FileLine line, int version) {
-        return new ContentInfo(line.path(), line.format(), version, false, -1, Optional.empty(), Optional.empty());
+    private static ContentInfo info(FileLine line, String format, int version) {
+        return new ContentInfo(line.path(), format, version, false, -1, Optional.empty(), Optional.empty());
     }
 }

@@ -42,8 +42,9 @@ final class FileContents {
     }
 
     private State judge(byte[] head, String path) {
+        ContentHead named = new ContentHead(head).named(path);
         boolean isRead = Packing.of(head, head.length) != Packing.NONE
-                || readers.find(ContentHead.ofLatin1(text(head)).named(path)).isPresent();
+                || readers.find(named).or(() -> readers.findLastResort(named)).isPresent();
         return isRead ? State.IMPORTED : State.NOT_READ;
     }
 

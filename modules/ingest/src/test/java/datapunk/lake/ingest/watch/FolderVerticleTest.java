@@ -178,6 +178,13 @@ class FolderVerticleTest {
     }
 
     @Test
+    void aDocumentIsImported() throws Exception {
+        watch();
+        Files.writeString(folder.resolve("ticket.pdf"), "%PDF-1.7");
+        assertEquals(List.of("ticket.pdf"), nextImport());
+    }
+
+    @Test
     void aZipWithoutItsEndIsNotImportedAndOtherKindsAreNamed() throws Exception {
         watch();
         byte[] zip = zip();

@@ -91,8 +91,16 @@ record Reading(
     /** Whether the other one is known to be wrong: the user chose other read options, or its reader was faulty. */
     boolean corrects(Reading other) {
         return !other.hasOptions(settings.options())
+                || absorbs(other)
                 || reader.format().equals(other.reader().format())
                         && other.reader().reader() < settings.oldestCorrect();
+    }
+
+    /** Whether the other one has the media of an office file, which is now read as one document. */
+    private boolean absorbs(Reading other) {
+        return reader.format().equals("document")
+                && records == 0
+                && other.observations().keySet().equals(Set.of(ObservationKind.MEDIA.code()));
     }
 
     /** Whether an older version has made this reading, for instance in a process that was not updated yet. */
