@@ -95,6 +95,8 @@ const SENTENCES: Record<string, string> = {
   // Exports of a lake, and re-reading
   'These are the originals of an export': 'Dies sind die Originale eines Exports',
   'They provide its photos and emails, and add no records': 'Sie liefern seine Fotos und E-Mails und fügen keine Datensätze hinzu',
+  'They provide its photos, documents and emails, and add no records': 'Sie liefern seine Fotos, Dokumente und E-Mails und fügen keine Datensätze hinzu',
+  'This table was stored as a document': 'Diese Tabelle wurde als Dokument gespeichert',
   'These unknown fields were not imported: *': 'Diese unbekannten Felder wurden nicht importiert: $1',
   'The columns after device_name were not imported': 'Die Spalten nach device_name wurden nicht importiert',
   'An export as NDJSON or ZIP keeps them': 'Ein Export als NDJSON oder ZIP behält sie',
@@ -134,7 +136,7 @@ const SENTENCES: Record<string, string> = {
   'This is a binary file in an unknown format': 'Dies ist eine Binärdatei in einem unbekannten Format',
   'This is * in an unsupported format': 'Das Format dieser Datei wird nicht unterstützt',
   'To store it as a document, import it inside a folder or zip': 'Um die Datei als Dokument zu speichern, importiere sie in einem Ordner oder ZIP-Archiv',
-  'Expected a Google Takeout (zip or tgz), an export from another service, tracks such as GPX, KML, FIT or TCX, photos, emails, contacts or calendars': 'Erwartet werden ein Google Takeout (ZIP oder TGZ), der Export eines anderen Dienstes, Tracks wie GPX, KML, FIT oder TCX, Fotos, E-Mails, Kontakte oder Kalender',
+  'Expected a Google Takeout (zip or tgz), an export from another service, tracks such as GPX, KML, FIT or TCX, *, emails, contacts or calendars': 'Erwartet werden ein Google Takeout (ZIP oder TGZ), der Export eines anderen Dienstes, Tracks wie GPX, KML, FIT oder TCX, Fotos, Dokumente, E-Mails, Kontakte oder Kalender',
 }
 
 const PATTERNS = Object.entries(SENTENCES).map(([english, german]) =>

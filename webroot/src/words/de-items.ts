@@ -39,7 +39,7 @@ export const items: typeof en = {
   sharedAttachments: (n) =>
     n === 1 ? 'Ein Anhang bleibt, weil eine andere Nachricht ihn verwendet oder er aus einer anderen Quelle stammen kann.' : `${count(n)} Anhänge bleiben, weil andere Nachrichten sie verwenden oder sie aus anderen Quellen stammen können.`,
   chatFiles: 'Auch ihre Bilder und Dateien entfernen, sofern sie nicht zusätzlich aus einer anderen Quelle importiert wurden',
-  drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
+  drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos, Dokumente und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
   confirm: 'Endgültig löschen',
   deleted: 'Endgültig gelöscht.',
   title: 'Ausgeblendet und gelöscht',

@@ -19,7 +19,7 @@ export const settings: typeof import('./en-settings').settings = {
     lost: 'Was daraus nicht importiert wurde, geht verloren.',
     actions: {
       remove: 'Wird entfernt. Ihre übrigen Punkte bleiben im Lake.',
-      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Importierte Daten bleiben erhalten; Fotos, Videos und E-Mails werden vorher gesichert.',
+      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Importierte Daten bleiben erhalten; Fotos, Videos, Dokumente und E-Mails werden vorher gesichert.',
       keep: 'Bleibt erhalten und enthält diese Standorte weiterhin.',
       'keep-folder': 'Bleibt erhalten. Einige dieser Dateien enthalten die Standorte weiterhin.',
       external: 'Liegt außerhalb des Lakes und wird nie geändert. Die Datei enthält diese Standorte weiterhin.',
@@ -204,7 +204,7 @@ export const settings: typeof import('./en-settings').settings = {
   exportEverything: 'Alle Einträge, auch ausgeblendete, mit Korrekturen und Notizen. Du kannst diese Datei in einen anderen Lake importieren.',
   exportItems: 'E-Mails, Fotodetails, Termine, Kontakte, Trainings und mehr.',
   withOriginals: 'Mit Originalen',
-  withOriginalsText: 'Hochgeladene Dateien, Fotos, Videos und E-Mails. Passwörter darin werden nicht maskiert.',
+  withOriginalsText: 'Hochgeladene Dateien, Fotos, Videos, Dokumente und E-Mails. Passwörter darin werden nicht maskiert.',
   exportProgress: (records, size) => `${plural(records, 'Eintrag', 'Einträge')}, ${bytes(size)}.`,
   exportContinues: 'Der Download läuft weiter, wenn du dieses Fenster schließt. Abbrechen kannst du ihn in den Downloads deines Browsers.',
   exportDone: 'Export heruntergeladen',

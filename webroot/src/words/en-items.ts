@@ -39,7 +39,7 @@ export const items = {
   sharedAttachments: (n: number) =>
     n === 1 ? 'One attachment stays, because another message uses it or it may come from elsewhere.' : `${count(n)} attachments stay, because other messages use them or they may come from elsewhere.`,
   chatFiles: 'Also remove their pictures and files, unless they were imported from elsewhere too',
-  drop: 'Also remove the uploads. Their other records, photos and emails stay, but they can no longer be re-read.',
+  drop: 'Also remove the uploads. Their other records, photos, documents and emails stay, but they can no longer be re-read.',
   confirm: 'Delete permanently',
   deleted: 'Deleted permanently.',
   title: 'Hidden and deleted',

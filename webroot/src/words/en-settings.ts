@@ -20,7 +20,7 @@ export const settings = {
     lost: 'Whatever was not imported from it is lost.',
     actions: {
       remove: 'Will be removed. Its other points stay in the lake.',
-      'remove-all': 'Will be removed with all its contents. Its imported data is kept, and its photos, videos and emails are saved first.',
+      'remove-all': 'Will be removed with all its contents. Its imported data is kept, and its photos, videos, documents and emails are saved first.',
       keep: 'Kept. It still contains these locations.',
       'keep-folder': 'Kept. Some of these files still contain the locations.',
       external: 'Stored outside the lake and never modified. It still contains these locations.',
@@ -206,7 +206,7 @@ export const settings = {
   exportEverything: 'All records, edits, notes and hidden items. You can import this file into another lake.',
   exportItems: 'Emails, photo details, appointments, contacts, workouts and more.',
   withOriginals: 'Include originals',
-  withOriginalsText: 'Uploaded files, photos, videos and emails. Passwords in them are not masked.',
+  withOriginalsText: 'Uploaded files, photos, videos, documents and emails. Passwords in them are not masked.',
   exportProgress: (records: number, size: number) => `${plural(records, 'record')}, ${bytes(size)}.`,
   exportContinues: 'The download continues if you close this. You can cancel it in your browser’s downloads.',
   exportDone: 'Export downloaded',

@@ -42,7 +42,7 @@ final class DeleteCommand implements Callable<Integer> {
     @Option(
             names = "--drop-originals",
             description =
-                    "Remove every uploaded file that contains the points, after saving its photos, videos and emails.")
+                    "Remove every uploaded file that contains the points, after saving its photos, videos, documents and emails.")
     private boolean dropOriginals;
 
     @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.")

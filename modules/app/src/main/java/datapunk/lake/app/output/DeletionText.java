@@ -53,7 +53,7 @@ public final class DeletionText {
                 (done ? "Removed" : "Will be removed")
                         + (locationOnly
                                 ? "; its other points stay in the lake." + (done ? "" : " To keep it: --keep-originals")
-                                : " with all its contents. Its imported records are kept, and its photos, videos and emails are saved first."
+                                : " with all its contents. Its imported records are kept, and its photos, videos, documents and emails are saved first."
                                         + (losesData(file) ? " Whatever was not imported from it is lost." : ""));
             case "keep" -> "Kept; it still contains these points. To remove it: --drop-originals";
             case "keep-folder" -> "Kept; some of these files still contain the points, but it is not known which.";

@@ -70,7 +70,9 @@ public final class ExportCommand implements Callable<Integer> {
     @Nullable
     String format;
 
-    @Option(names = "--originals", description = "Add uploaded files, photos, videos and emails to the ZIP file.")
+    @Option(
+            names = "--originals",
+            description = "Add uploaded files, photos, videos, documents and emails to the ZIP file.")
     boolean originals;
 
     @Option(names = "--force", description = "Replace the file if it exists.")

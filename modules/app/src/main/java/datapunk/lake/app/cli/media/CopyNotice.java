@@ -33,7 +33,7 @@ public final class CopyNotice {
         return bytes < WORTH_MENTIONING
                 ? Optional.empty()
                 : Optional.of(
-                        "Photos and emails that cannot be read inside their archive are copied into the lake, which takes"
+                        "Photos, documents and emails that cannot be read inside their archive are copied into the lake, which takes"
                                 + " up to " + TextFormat.bytes(bytes)
                                 + ". More than 1 GB waits for your confirmation. See: "
                                 + CommandName.with("media"));
