@@ -53,7 +53,7 @@ final class ImportScan {
     private record Input(String path, String key, String name) {}
 
     /** A line of the import report. {@code prefix} is the path of a file, or the start of those in a folder. */
-    private record Line(String prefix, String format, ReadOptions options) {}
+    private record Line(String prefix, String format, ReadOptions options, List<String> otherNames) {}
 
     private final Workspace workspace;
     private final Catalogue catalogue;
@@ -106,7 +106,10 @@ final class ImportScan {
         Map<String, String> options = new HashMap<>();
         row.getJsonObject(2).forEach(option -> options.put(option.getKey(), String.valueOf(option.getValue())));
         return new Line(
-                folder < 0 ? path : path.substring(0, folder + 1), row.getString(1), ReadOptions.parse(options));
+                folder < 0 ? path : path.substring(0, folder + 1),
+                row.getString(1),
+                ReadOptions.parse(options),
+                List.of(row.getArrayOfStrings(3)));
     }
 
     /** The lines of the file itself, and those of the imported folder that it is in. */
@@ -157,15 +160,21 @@ final class ImportScan {
 
     private void scan(Source source, Path folder) throws IOException {
         List<Line> lines = lines(source.name());
+        List<String> names = Stream.concat(
+                        Stream.of(source.name()), lines.stream().flatMap(line -> line.otherNames().stream()))
+                .distinct()
+                .toList();
         var any = new AtomicBoolean();
         try (LocalCopy copy = workspace.sources().fetch(source)) {
-            EntryWalker.walk(copy.path(), folder, (entry, content) -> {
-                String path = entry.path().isEmpty() ? source.name() : source.name() + "!/" + entry.path();
-                finder.find(content, entry.bytes(), path, format -> options(lines, format, path), found -> {
-                    any.set(true);
-                    add(source, entry, found);
+            for (String name : names) {
+                EntryWalker.walk(copy.path(), folder, (entry, content) -> {
+                    String path = entry.path().isEmpty() ? name : name + "!/" + entry.path();
+                    finder.find(content, entry.bytes(), path, format -> options(lines, format, path), found -> {
+                        any.set(true);
+                        add(source, entry, found);
+                    });
                 });
-            });
+            }
             if (any.get()) {
                 sources.put(source.id(), source.json().put("scanned_by", importId.toString()));
             }
