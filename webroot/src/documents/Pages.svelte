@@ -61,7 +61,7 @@
     <p role="status">{w.entries.loading}</p>
   {:else}
     {#if picture.reason}<p role="alert">{picture.reason}</p>{/if}
-    {#if text}<pre class="card" class:aligned={file.type === 'pdf' || file.type === 'spreadsheet'} dir="auto">{text}</pre>
+    {#if text}<pre class="card" dir="auto">{text}</pre>
     {:else if file.state === 'ready'}<p>{d.emptyPage}</p>{/if}
   {/if}
 </section>
@@ -112,13 +112,6 @@
     font: inherit;
     overflow-wrap: anywhere;
     white-space: pre-wrap;
-  }
-
-  .aligned {
-    width: max-content;
-    min-width: min(100%, 880px);
-    font: var(--t13);
-    font-family: ui-monospace, monospace;
   }
 
   .tools {

@@ -52,7 +52,7 @@
 
 {#snippet sample()}{#if lake.summary?.sample}<a class="sample small" href="#/add" data-testid="sample-mark">{w.bar.sample}</a>{/if}{/snippet}
 
-<header class:new={isNew} class:tight={width <= 900 || (links.length > 5 && width < 1400)}>
+<header class:new={isNew} class:tight={width <= 900 || (links.length > 5 && width < 1400) || (links.length > 10 && width < 1600)}>
   <a class="mark" href="#/life" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
   {#if !isNew}
     <nav aria-label={w.bar.main}>

@@ -28,6 +28,6 @@ export function sectionsOf(summary: Pick<Summary, 'features' | 'located'> | unde
 
 /** How many sections the bar shows in a window of this width. The others go into a menu, which never has only one. */
 export function shownInBar(sections: number, width: number): number {
-  const room = width >= 1280 ? sections : width >= 1000 ? 6 : width >= 850 ? 4 : 3
+  const room = width >= 1360 ? sections : width >= 1280 ? 9 : width >= 1000 ? 6 : width >= 850 ? 4 : 3
   return sections <= room + 1 ? sections : room
 }

@@ -32,8 +32,8 @@
     <span class="what">
       {#if row.hue !== undefined}<i class="dot" style:--c="var(--town{row.hue})"></i>{/if}<b><bdi><Highlight value={row.title} /></bdi></b>
       <bdi class="dim" class:detail={!!row.id}>{detail}</bdi>
+      {#if row.foundIn}<bdi class="detail small" data-testid="found-in">{row.foundIn}</bdi>{/if}
     </span>
-    {#if row.foundIn}<bdi class="detail small" data-testid="found-in">{row.foundIn}</bdi>{/if}
     <span class="why dim">
       {#if row.reason}<span class:tag={!!row.snippet?.text}><Highlight value={row.reason} /></span>{/if}
       {#if row.snippet?.text}<bdi><Highlight value={row.snippet} /></bdi>{/if}
