@@ -19,6 +19,7 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchIndexesApi;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
@@ -32,6 +33,7 @@ import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.edge.EdgeConfig;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -128,6 +130,9 @@ class PinnedResponsesTest {
     }
 
     private void answerCalls(WebRig rig) {
+        // The sample account is being deleted. If that work failed meanwhile, the response would name the problem.
+        rig.bus.answer(
+                SearchIndexesApi.PURGE, _ -> Promise.<PurgeApi.Remains>promise().future());
         APIS.stream()
                 .flatMap(api -> Stream.of(api.getFields()))
                 .filter(field -> field.getType() == Call.class)
