@@ -210,6 +210,8 @@ record Belongings(Account member, TestDatabase database) {
                 "place",
                 find(member.own("GET /api/places"), "places", "Home of").getString("id"));
         member.put("mail", entry(member, "2019-04-02", "Ramen with"));
+        member.put("document", member.own("GET /api/documents?type=pdf").at("/documents/0/id"));
+        member.put("attachment", member.get("mail") + ".1");
         member.put("workout", member.own("GET /api/vitals/workouts").at("/workouts/0/id"));
         member.put("appointment", entry(member, "2019-04-02", "Dinner"));
         member.put("person", member.own("GET /api/people").at("/people/0/id"));

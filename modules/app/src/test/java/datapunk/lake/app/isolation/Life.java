@@ -2,6 +2,7 @@ package datapunk.lake.app.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.TestPhoto;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -146,6 +147,7 @@ final class Life {
                 "ViewingActivity.csv",
                 "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.add("Takeout/Calendar/me.ics", CALENDAR);
+        life.files.put("Takeout/Drive/ticket.pdf", PdfWriter.write(member.fill("The ticket of {word}")));
         life.add("apple_health_export/export.xml", HEALTH);
         life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);
         life.add("Takeout/Google Photos/Album/metadata.json", "{'albumData':{'title':'Album of {word}'}}");

@@ -98,6 +98,13 @@ final class ReadCases {
             GET /api/photos/clusters?zoom=5 | {lat}
             GET /api/photos/{photo} | {word}
             GET /api/items/removed | {word}
+            GET /api/documents | The ticket of {word}
+            GET /api/documents?source=email&year=2019 | {word}.txt
+            GET /api/documents/{document} | The ticket of {word}
+            GET /api/documents/{document}/original | application/pdf
+            GET /api/documents/{document}/pages/{page=1} | image/jpeg
+            GET /api/documents/{attachment} | The recipe of {word}
+            GET /api/documents/{attachment}/original | The recipe of {word}
             GET /api/media/{photo} | {word}
             GET /api/media/{photo}/thumbnail | image/jpeg
             GET /api/media/{photo}/thumbnail?size=1024 | image/jpeg
@@ -189,6 +196,7 @@ final class ReadCases {
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
+                impersonal("GET /api/documents/status", 200, "No work is left, and no member has a scan."),
                 impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),
                 impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),
                 impersonal("GET /api/family", 200, "It is empty until the account opts in; see FamilyIT."),

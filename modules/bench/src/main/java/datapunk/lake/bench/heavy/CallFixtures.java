@@ -30,12 +30,20 @@ final class CallFixtures {
             HeavyLife.END.minusDays(1).toEpochDay() * 86_400);
 
     private static final Map<String, String> EXCLUDED = Map.of(
-            "/api/events|/ws", "An event stream does not end.",
-            "/api/export", "Full exports have their own benchmark.",
-            "/api/shards/peer/.*", "Only another shard may call it.",
-            "/api/(tile-server|shared/map)/.*", "It would contact a tile server.",
-            "/api/maps/.*", "The lake has no downloaded street map.",
-            "/api/media/.*/(motion|converted)", "The lake has no videos or motion photos.");
+            "/api/events|/ws",
+            "An event stream does not end.",
+            "/api/export",
+            "Full exports have their own benchmark.",
+            "/api/shards/peer/.*",
+            "Only another shard may call it.",
+            "/api/(tile-server|shared/map)/.*",
+            "It would contact a tile server.",
+            "/api/documents/.*/pages/.*",
+            "The PDFs of the lake hold random bytes.",
+            "/api/maps/.*",
+            "The lake has no downloaded street map.",
+            "/api/media/.*/(motion|converted)",
+            "The lake has no videos or motion photos.");
 
     /** For operations that match a pattern, the first row of this list has a suitable ID. */
     private static final Map<String, String> ID_LISTS = Map.of(
