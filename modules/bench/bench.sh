@@ -5,6 +5,7 @@ want_servers
 case ${1:-} in
   web | warming) want_browser ;;
   media) have vipsthumbnail || want libvips-tools ;;
+  documents) have pdftotext || want poppler-utils ;;
 esac
 use_build_tools
 case ${1:-} in web | warming) sh "$home/webroot/build.sh" packages ;; esac

@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
             ShardsBench.class,
             ExportBench.class,
             MediaBench.class,
+            DocumentsBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,
