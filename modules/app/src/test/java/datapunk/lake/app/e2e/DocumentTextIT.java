@@ -246,14 +246,16 @@ final class DocumentTextIT {
     %%PDF-1.4
     1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
     2 0 obj <</Type/Pages/Count 1/Kids[3 0 R]>> endobj
-    3 0 obj <</Type/Page/Rotate 90/MediaBox[0 0 1800 400]/Contents 4 0 R>> endobj
+    3 0 obj <</Type/Page/Rotate 90/MediaBox[0 0 1800 400]/Contents 4 0 R
+                /Resources<</Font<</F<</Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
     4 0 obj <</Length 0>> stream
-    1240 0 0 400 0 0 cm BI /W 1240 /H 400 /BPC 8 /CS/RGB /F[/AHx/DCT] ID %s> EI
+    BT /F 9 Tf 3 Tr 9 9 Td (Stamped) Tj ET
+                1240 0 0 400 0 0 cm BI /W 1240 /H 400 /BPC 8 /CS/RGB /F[/AHx/DCT] ID %s> EI
     endstream endobj
     trailer <</Root 1 0 R>>
     """.formatted(HexFormat.of().formatHex(Files.readAllBytes(screenshot)));
         load(writeMailbox(scan.getBytes(UTF_8)), screenshot);
-        assertEquals(List.of("needs-ocr"), pick(list(""), "state"));
+        assertEquals("Stamped", readStoredText());
         assertEquals(2, readProgress().getLong("pagesLeft"));
 
         assertTrue(enableRecognition("../eng").contains("language-unknown"));
@@ -262,6 +264,7 @@ final class DocumentTextIT {
         lake.settle();
         assertEquals(Set.of("message", "media"), Set.copyOf(pick(search("helgoland"), "kind")));
         assertEquals(2, readStoredText().split("Password: •••", -1).length - 1, readStoredText());
+        assertEquals(1, search("stamped").size());
         assertEquals(0, readProgress().getLong("secondsLeft"));
     }
 

@@ -93,7 +93,6 @@ final class OcrBacklog implements AccountLanes.Task {
         }
     }
 
-    /** A few words of a text layer are more reliable than the same words recognised. */
     private static Extraction insert(Extraction read, int page, String recognised, int limit, boolean isLast) {
         List<String> pages = new ArrayList<>(read.text() == null ? List.of("") : read.splitPages());
         String before = pages.get(page - 1);
@@ -101,8 +100,7 @@ final class OcrBacklog implements AccountLanes.Task {
                 + before.length()
                 - pages.stream().mapToInt(String::length).sum();
         Extraction found = new PageCollector(room).add(recognised).finish(Type.TEXT, null);
-        String text = found.splitPages().getFirst().strip();
-        pages.set(page - 1, before.isEmpty() || !Extraction.isSparse(text) ? text : before);
+        pages.set(page - 1, room > 0 ? found.splitPages().getFirst().strip() : before);
         boolean hasText = !pages.stream().allMatch(String::isEmpty);
         return read.withPages(
                 hasText ? TextState.READY : isLast ? found.state() : TextState.NEEDS_OCR, pages, found.truncated());

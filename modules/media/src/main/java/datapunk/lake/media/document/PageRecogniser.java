@@ -24,8 +24,17 @@ record PageRecogniser(DocumentTools tools, Path folder, String languages) {
     /** A text, and how many of its words are certain and uncertain. */
     private record Reading(String text, long sure, long unsure) {}
 
-    /** Reads a page of the PDF in the folder, and turns it upright if that helps. */
+    /** Reads a page of the PDF in the folder. The few words of its text layer are more reliable, so they stay. */
     String readPage(int page) throws IOException {
+        run("pdftotext", "-layout -nopgbrk -enc UTF-8 -f " + page + " -l " + page + " file -");
+        String layer = readFile(DocumentTools.OUTPUT).replaceAll("\\h+", " ").strip();
+        String recognised = readUpright(page);
+        return recognised.replaceAll("\\s", "").contains(layer.replaceAll("\\s", ""))
+                ? recognised
+                : layer + "\n" + recognised;
+    }
+
+    private String readUpright(int page) throws IOException {
         run(
                 "pdftoppm",
                 "-gray -cropbox -singlefile -scale-to " + PAGE_PIXELS + " -f " + page + " -l " + page + " file page");
