@@ -394,7 +394,7 @@ export const add: typeof import('./en-add').add = {
   folderLeft: 'Dieser Ordner wird nicht mehr überwacht. Importierte Daten bleiben erhalten.',
 
   copies: 'Kopie hochgeladener Dateien behalten',
-  copiesText: 'Künftige Versionen können daraus eventuell mehr Daten auslesen.',
+  copiesText: 'Künftige Versionen können daraus eventuell mehr Daten auslesen. Dokumente werden in jedem Fall gespeichert.',
   copiesKept: (n, size) => `Derzeit gespeichert: ${files(n)}, ${bytes(size)}.`,
 
   sample: 'Du siehst Beispieldaten.',

@@ -396,7 +396,7 @@ export const add = {
   folderLeft: 'This folder is no longer watched. Imported data is kept.',
 
   copies: 'Keep a copy of uploaded files',
-  copiesText: 'Future versions may be able to extract more data from them.',
+  copiesText: 'Future versions may be able to extract more data from them. Documents are saved either way.',
   copiesKept: (n: number, size: number) => `Currently stored: ${plural(n, 'file')}, ${bytes(size)}.`,
 
   sample: 'You are viewing sample data.',

@@ -1780,7 +1780,7 @@ paths:
           in: query
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
           schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml, parquet]}
-        - {name: originals, in: query, description: 'Add uploaded files, photos, videos and emails to the ZIP file.', schema: {type: boolean, default: false}}
+        - {name: originals, in: query, description: 'Add uploaded files, photos, videos, emails and documents to the ZIP file.', schema: {type: boolean, default: false}}
         - {name: link, in: query, description: 'Authorises the request in place of the header; see `/api/export/link`.', schema: {type: string}}
       responses:
         '200':
@@ -3000,7 +3000,7 @@ paths:
       tags: [lake]
       operationId: mediaFile
       x-access: member
-      summary: Describe the file of a photo, video, sound or email, and get links to it.
+      summary: Describe the file of a photo, video, sound, email or document, and get links to it.
       description: Fails with `media-unknown` or `media-pending` (404) if no file is known.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
@@ -6506,7 +6506,7 @@ components:
             edits: {type: integer}
             imports: {type: integer}
             devices: {type: integer, description: Live devices.}
-            uploadedBytes: {type: integer, description: 'Kept uploads, copies of photos and emails, and unfinished uploads.'}
+            uploadedBytes: {type: integer, description: 'Kept uploads, copies of photos, emails and documents, and unfinished uploads.'}
     Accounts:
       type: object
       required: [accounts]
