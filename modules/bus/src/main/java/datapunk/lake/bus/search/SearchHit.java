@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param id for a kind that appears on a day, also the ID of its entry
  * @param kind the code of an observation kind, or {@code trip}
  * @param source the feed, or {@code lake} for a derived place or trip and for the user's own note
- * @param date the local day to open; the first day of a trip, the last visit of a place
+ * @param date the local day to open; the first day of a trip, the last visit of a place, or when a document was created
  * @param person the first person, such as the sender
  */
 public record SearchHit(

@@ -68,7 +68,8 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 Kinds.code(Kinds.of(item)),
                 item.feed(),
                 time,
-                time.map(instant -> instant.atZone(local).toLocalDate()),
+                time.or(() -> findCreated(item))
+                        .map(instant -> instant.atZone(local).toLocalDate()),
                 highlighter.mark(texts.title()),
                 passage.text(),
                 passage.document(),
@@ -76,6 +77,13 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
                 match,
                 item.tags().isCancelled());
+    }
+
+    private static Optional<Instant> findCreated(FeedItem item) {
+        return item.files().stream()
+                .filter(file -> file.number() == 0 && file.created() != FeedItem.NO_TIME)
+                .findFirst()
+                .map(file -> Instant.ofEpochMilli(file.created()));
     }
 
     /** The texts that a snippet may come from. A chat message shows its text also if only a name matches. */
