@@ -4,7 +4,6 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentStatus;
 import datapunk.lake.media.serve.FileWork;
-import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Copies;
 import datapunk.lake.media.work.Workspace;
@@ -106,13 +105,20 @@ public final class DocumentService {
         }
     }
 
-    /** An import that has not been scanned may have documents that are not counted yet. */
+    /** An import that has just ended may have documents that are not counted yet. */
     private DocumentStatus readStatus(Owner owner) throws IOException {
-        long least = new MediaFiles(workspace).isLocating(owner) ? 1 : 0;
+        boolean isBehind = !workspace
+                        .catalogue()
+                        .read("unscanned", _ -> true, owner.shard(), workspace.places())
+                        .isEmpty()
+                && !workspace
+                        .catalogue()
+                        .read("changed_days", _ -> true, owner.shard())
+                        .isEmpty();
         long pending = workspace
                 .catalogue()
                 .read("documents_count", row -> row.getLong(0), owner.shard())
                 .getFirst();
-        return new DocumentStatus(Math.max(least, pending), tools.listMissing(), settings.describe(owner));
+        return new DocumentStatus(Math.max(isBehind ? 1 : 0, pending), tools.listMissing(), settings.describe(owner));
     }
 }

@@ -4,7 +4,7 @@ with shown as materialized (
     from unnest($2::int[], $3::int[]) d(stream, day)
     join stream s on s.shard_key = $1 and s.id = d.stream
     cross join lateral (
-        select distinct on (i.t, i.id) i.stream, i.t, i.id, i.title, i.attributes
+        select distinct on (i.t, i.id) i.stream, i.t, i.id, i.title, i.attributes, i.geom
         from current_item i
         where i.shard_key = $1 and i.stream = d.stream
           and i.t >= case when d.day = -2147483648 then '-infinity' else to_timestamp(d.day * 86400::float8) end
@@ -25,7 +25,8 @@ with shown as materialized (
         union all
         -- An iPhone names its screenshots like photos, but saves them as PNG.
         select 0, 'SCREENSHOT', i.attributes ->> 'bytes'
-        where i.feed = 'media' and (i.attributes ->> 'type' = 'image/png' or i.attributes ->> 'type' like 'image/%'
+        where i.feed = 'media' and (i.attributes ->> 'type' = 'image/png' and i.geom is null and not i.attributes ? 'device'
+            or i.attributes ->> 'type' like 'image/%'
             and concat(i.title, ' ', i.attributes ->> 'fileName', ' ', i.attributes ->> 'folder')
                 ~* 'screen.?(shot|cap)|bildschirm|capture d|captura de|schermata|schermafbeelding')) f
     where f.type is not null
