@@ -1,10 +1,14 @@
 -- Records the scan of an import ($2), and forgets the earlier versions of files that it has found again.
-with replaced as (
+-- The sources are grouped, because without statistics a join would compare each of them with all others.
+with versions as materialized (
+    select array_agg(id) as ids, array_agg(id) filter (where scanned_by = $2) as found
+    from media_source where shard_key = $1 and origin = 'path'
+    group by path, place
+    having count(*) > 1
+), replaced as (
     delete from media_file old
-    using media_source was, media_source now
-    where now.shard_key = $1 and now.scanned_by = $2 and now.origin = 'path'
-      and was.shard_key = $1 and was.origin = 'path' and was.path = now.path and was.place = now.place and was.id <> now.id
-      and old.shard_key = $1 and old.source = was.id
+    using versions v, unnest(v.ids) was(id), unnest(v.found) now(id)
+    where was.id <> now.id and old.shard_key = $1 and old.source = was.id
       and exists (select from media_file f where f.shard_key = $1 and f.item = old.item and f.source = now.id
                     and (f.digest is null or f.t = old.t))
 )
