@@ -9,9 +9,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,12 +25,14 @@ import picocli.CommandLine.Option;
         description = "Import PDFs until search finds their text, and compare with pdftotext.",
         mixinStandardHelpOptions = true)
 final class DocumentsBench extends ServerBench {
-    private static final int SAMPLE_MILLIS = 100;
-    private static final int SAMPLES_PER_POLL = 3;
+    private static final int SAMPLE_MILLIS = 500;
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     @Option(names = "--files", defaultValue = "2000", description = "Number of PDFs (${DEFAULT-VALUE}).")
     private int count;
+
+    @Option(names = "--from", description = "Use copies of the PDFs in this folder instead of generated ones.")
+    private @Nullable Path originals;
 
     private double childMegabytes;
 
@@ -34,7 +40,7 @@ final class DocumentsBench extends ServerBench {
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         check("--files", count, 1, 100_000);
         Path invoices = Files.createDirectory(folder.resolve("invoices"));
-        List<Path> files = Invoices.write(invoices, count);
+        List<Path> files = originals == null ? Invoices.write(invoices, count) : copy(originals, invoices);
         Path list = Files.writeString(
                 folder.resolve("list"), files.stream().map(Path::toString).collect(Collectors.joining("\0")));
         double before = timeBaseline(list);
@@ -49,6 +55,22 @@ final class DocumentsBench extends ServerBench {
         put("searchable_s", seconds);
         put("pdftotext_s", baseline);
         put("extract_ratio", seconds / baseline);
+    }
+
+    private List<Path> copy(Path from, Path to) throws IOException {
+        try (Stream<Path> all = Files.walk(from)) {
+            List<Path> pdfs = all.filter(file -> file.toString().endsWith(".pdf"))
+                    .sorted()
+                    .toList();
+            check("The number of PDFs in --from", pdfs.size(), 1, Integer.MAX_VALUE);
+            List<Path> copies = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                Path copy =
+                        Files.write(to.resolve("scan-" + i + ".pdf"), Files.readAllBytes(pdfs.get(i % pdfs.size())));
+                copies.add(Files.writeString(copy, "\n%" + i + "\n", StandardOpenOption.APPEND));
+            }
+            return copies;
+        }
     }
 
     private static double timeBaseline(Path list) throws IOException, InterruptedException {
@@ -76,17 +98,17 @@ final class DocumentsBench extends ServerBench {
             if (System.nanoTime() - start > LIMIT.toNanos()) {
                 throw new IOException("Search finds only " + countFound(lake) + " of " + count + " PDFs.");
             }
-            for (int i = 0; i < SAMPLES_PER_POLL; i++) {
-                sampleChildren(lake);
-                lake.pause(SAMPLE_MILLIS);
-            }
+            sampleChildren(lake);
+            lake.pause(SAMPLE_MILLIS);
         }
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static long countFound(LakeProcess lake) throws IOException, InterruptedException {
-        return lake.json("/api/search?mode=words&limit=1&q=" + Invoices.LAST_WORD, lake.key())
-                .getLong("total");
+    /** Real files share no word but that of their names, so the index must also be current. */
+    private long countFound(LakeProcess lake) throws IOException, InterruptedException {
+        JsonObject found = lake.json(
+                "/api/search?mode=words&limit=1&q=" + (originals == null ? Invoices.LAST_WORD : "scan"), lake.key());
+        return found.getBoolean("indexing") ? 0 : found.getLong("total");
     }
 
     private void sampleChildren(LakeProcess lake) {
