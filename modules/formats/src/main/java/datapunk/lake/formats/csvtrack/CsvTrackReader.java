@@ -61,7 +61,7 @@ public final class CsvTrackReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        if (CsvHead.of(head).rows().isEmpty()) {
+        if (head.latin1(5).equals("%PDF-") || CsvHead.of(head).rows().isEmpty()) {
             return 0;
         }
         try {

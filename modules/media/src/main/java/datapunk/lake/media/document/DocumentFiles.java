@@ -2,8 +2,8 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.formats.mail.MailBytes;
 import datapunk.lake.formats.mail.MimeMessage;
@@ -21,18 +21,25 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the files of one item to programs: its own, or its attachments. All methods block. */
+/** Gives documents and attachments to programs, in a temporary folder. All methods block. */
 final class DocumentFiles implements Closeable {
     private final Workspace workspace;
-    private final MediaApi.Item item;
+    private final Owner owner;
     private final Scratch scratch;
-    private @Nullable List<MimePart> attachments;
+    private Map<UUID, List<Location>> known = Map.of();
+    private @Nullable ItemId email;
+    private List<MimePart> attachments = List.of();
 
-    DocumentFiles(Workspace workspace, Owner owner, ItemId item) throws IOException {
+    DocumentFiles(Workspace workspace, Owner owner) throws IOException {
         this.workspace = workspace;
-        this.item = new MediaApi.Item(owner, item);
+        this.owner = owner;
         this.scratch = workspace.scratch();
     }
 
@@ -42,15 +49,18 @@ final class DocumentFiles implements Closeable {
     }
 
     /** Writes or links {@link DocumentTools#INPUT} in the folder. A fault says why the file is not available. */
-    Path provide(int number) throws IOException {
+    Path provide(DocumentId id) throws IOException {
+        int number = id.number();
         Path file = getFolder().resolve(DocumentTools.INPUT);
         Files.deleteIfExists(file);
         if (number == 0) {
-            workspace.sources().linkOrCopy(locate(), file);
+            workspace.sources().linkOrCopy(locate(id.item()), file);
             return file;
         }
-        if (attachments == null) {
-            attachments = readAttachments();
+        if (!id.item().equals(email)) {
+            email = null;
+            attachments = readAttachments(locate(id.item()));
+            email = id.item();
         }
         if (number > attachments.size()) {
             throw MediaFaults.DAMAGED.exception();
@@ -63,16 +73,24 @@ final class DocumentFiles implements Closeable {
         return file;
     }
 
-    Location locate() throws IOException {
-        List<Location> locations = workspace.catalogue().locations(item.owner(), item.id());
+    /** Looks up the locations of those documents that are no attachments, in one query. */
+    void prefetch(Stream<DocumentId> ids) {
+        UUID[] items =
+                ids.filter(id -> id.number() == 0).map(id -> id.item().item()).toArray(UUID[]::new);
+        known = workspace.catalogue().read("documents_locations", Location::of, owner.shard(), items).stream()
+                .collect(Collectors.groupingBy(Location::item));
+    }
+
+    Location locate(ItemId item) throws IOException {
+        List<Location> locations = Objects.requireNonNullElseGet(
+                known.get(item.item()), () -> workspace.catalogue().locations(owner, item));
         if (locations.isEmpty()) {
             throw MediaFaults.UNKNOWN.exception();
         }
         return new MediaFiles(workspace).readable(locations);
     }
 
-    private List<MimePart> readAttachments() throws IOException {
-        Location location = locate();
+    private List<MimePart> readAttachments(Location location) throws IOException {
         Sources.Range range = workspace.sources().inPlace(location).orElse(null);
         if (range == null) {
             range = new Sources.Range(getFolder().resolve("email"), 0, location.length());
@@ -89,7 +107,7 @@ final class DocumentFiles implements Closeable {
     }
 
     /** Says why a file cannot be read. A fault that is not about the file, such as that of the database, is thrown. */
-    static TextState explain(Exception error) {
+    static TextState explain(Throwable error) {
         Fault fault = error instanceof FaultException known ? known.fault() : MediaFiles.fault((IOException) error);
         if (!fault.code().startsWith("media-")) {
             throw fault.exception();

@@ -35,8 +35,8 @@ record DocumentPages(Workspace workspace, DocumentTools tools, DocumentQueries q
         Path file = workspace
                 .cache()
                 .get(new FileCache.Key(request.owner(), id.item().item(), id.toJson()), target -> {
-                    try (var files = new DocumentFiles(workspace, request.owner(), id.item())) {
-                        Files.move(files.provide(id.number()), target);
+                    try (var files = new DocumentFiles(workspace, request.owner())) {
+                        Files.move(files.provide(id), target);
                     }
                 });
         return new MediaApi.MediaFile(
@@ -99,8 +99,8 @@ record DocumentPages(Workspace workspace, DocumentTools tools, DocumentQueries q
         if (request.abandoned().getAsBoolean()) {
             throw MediaFaults.ABANDONED.exception();
         }
-        try (var files = new DocumentFiles(workspace, request.document().owner(), id.item())) {
-            files.provide(id.number());
+        try (var files = new DocumentFiles(workspace, request.document().owner())) {
+            files.provide(id);
             Decoder.Exit exit = tools.run(
                     files.getFolder(),
                     false,

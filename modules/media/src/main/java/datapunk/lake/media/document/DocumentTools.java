@@ -59,15 +59,17 @@ public record DocumentTools(Map<String, Path> programs, Duration timeLimit) {
 
     /** Runs an installed program within the limits for decoders. What it prints goes to {@link #OUTPUT} in its folder. */
     Decoder.Exit run(Path folder, boolean background, String program, String arguments) throws IOException {
+        return runScript(folder, background, "exec \"$0\" \"$@\" >" + OUTPUT, program, List.of(arguments.split(" ")));
+    }
+
+    /** The same for a shell script, in which {@code $0} is the program. */
+    Decoder.Exit runScript(Path folder, boolean background, String script, String program, List<String> arguments)
+            throws IOException {
         // The shell counts the limit in blocks of 512 bytes.
-        List<String> command = new ArrayList<>(List.of(
-                "OMP_THREAD_LIMIT=1",
-                "/bin/sh",
-                "-c",
-                "ulimit -f " + MAX_OUTPUT_BYTES / 512 + "; exec \"$@\" >" + OUTPUT,
-                "sh",
-                Objects.requireNonNull(programs.get(program)).toString()));
-        command.addAll(List.of(arguments.split(" ")));
+        List<String> command = new ArrayList<>(List.of("OMP_THREAD_LIMIT=1", "/bin/sh", "-c"));
+        command.add("ulimit -f " + MAX_OUTPUT_BYTES / 512 + "; " + script);
+        command.add(Objects.requireNonNull(programs.get(program)).toString());
+        command.addAll(arguments);
         return Decoder.run(command, folder, timeLimit, background);
     }
 }

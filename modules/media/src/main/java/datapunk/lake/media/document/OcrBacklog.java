@@ -57,13 +57,16 @@ final class OcrBacklog implements AccountLanes.Task {
         List<Integer> pages = stored.scans().pages();
         int done = stored.scans().languages().equals(languages) ? stored.scans().recognised() : 0;
         Extraction read = stored.extraction();
-        try (var files = new DocumentFiles(workspace, owner, stored.id().item())) {
-            Path file = files.provide(stored.id().number());
+        try (var files = new DocumentFiles(workspace, owner)) {
+            Path file = files.provide(stored.id());
             var recogniser = new PageRecogniser(tools, files.getFolder(), languages);
             if (stored.type() == Type.SCREENSHOT) {
                 file = workspace
                         .renderer()
-                        .render(new Renderer.Input(file, files.locate().storedType()), SCREENSHOT);
+                        .render(
+                                new Renderer.Input(
+                                        file, files.locate(stored.id().item()).storedType()),
+                                SCREENSHOT);
             }
             while (done < pages.size() && languages.equals(settings.findActive(owner))) {
                 long start = System.nanoTime();

@@ -25,11 +25,26 @@ final class PageCollector {
     }
 
     /** Adds text in which a form feed ends a page. */
-    PageCollector add(CharSequence more) {
-        for (int i = 0; i < more.length(); i++) {
-            add(more.charAt(i));
+    PageCollector add(String more) {
+        int at = 0;
+        while (at < more.length()) {
+            char first = more.charAt(at++);
+            add(first);
+            int from = at;
+            int end = truncated || !isPlain(first) ? at : Math.min(more.length(), at + limit - text.length());
+            while (at < end
+                    && (isPlain(more.charAt(at))
+                            || (more.charAt(at) == ' ' && at + 1 < end && isPlain(more.charAt(at + 1))))) {
+                at++;
+            }
+            text.append(more, from, at);
         }
         return this;
+    }
+
+    /** Runs of such characters are copied as they are. */
+    private static boolean isPlain(char c) {
+        return c > ' ' && c <= '~';
     }
 
     private void add(char c) {

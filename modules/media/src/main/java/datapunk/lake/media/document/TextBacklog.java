@@ -1,6 +1,5 @@
 package datapunk.lake.media.document;
 
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.bus.media.MediaStatus;
 import datapunk.lake.media.serve.MediaFiles;
@@ -9,17 +8,12 @@ import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Copies;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
-import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,22 +21,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Extracts the missing texts, of files first and then of attachments. A slow file takes only one lane. */
 final class TextBacklog implements AccountLanes.Task {
-    private static final Logger LOG = Logger.getLogger(TextBacklog.class.getName());
-    private static final long MAX_BYTES = 256L << 20;
-    private static final int LANES = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
+    private static final int GROUP_FILES = 25;
+    private static final long GROUP_BYTES = 8 << 20;
 
-    /** The lanes keep working while a batch is stored, but their results take heap. */
-    private static final int MAX_QUEUED = 8;
+    /** One more than the cores, because a lane also waits for the database. */
+    private static final int LANES = Math.min(Runtime.getRuntime().availableProcessors(), 4) + 1;
 
     private final Workspace workspace;
     private final Copies copies;
@@ -101,83 +90,64 @@ final class TextBacklog implements AccountLanes.Task {
 
     private void extractAll(Owner owner, TextBatch batch, ExecutorCompletionService<List<DocumentRow>> work)
             throws IOException {
-        Deque<List<DocumentRow>> waiting = new ArrayDeque<>();
-        Map<Future<List<DocumentRow>>, List<DocumentRow>> running = new HashMap<>();
+        Set<DocumentRow> busy = new HashSet<>();
         try {
             while (true) {
-                if (waiting.isEmpty()) {
-                    Stream<UUID> busy = running.values().stream()
-                            .map(rows -> rows.getFirst().id().item().item());
-                    waiting.addAll(listPending(owner, Stream.concat(batch.listItems(), busy)));
+                if (busy.size() <= LANES * GROUP_FILES) {
+                    for (List<DocumentRow> group : group(listPending(
+                            owner,
+                            Stream.concat(
+                                    batch.listItems(),
+                                    busy.stream().map(row -> row.id().item().item()))))) {
+                        busy.addAll(group);
+                        var _ = work.submit(() -> extract(owner, group, batch));
+                    }
                 }
-                while (running.size() < MAX_QUEUED && !waiting.isEmpty()) {
-                    List<DocumentRow> rows = waiting.removeFirst();
-                    running.put(work.submit(() -> extract(owner, rows)), rows);
-                }
-                var done = running.isEmpty() ? null : work.poll(2, TimeUnit.SECONDS);
+                var done = busy.isEmpty() ? null : work.poll(2, TimeUnit.SECONDS);
                 if (done != null) {
-                    takeResult(done, Objects.requireNonNull(running.remove(done)))
-                            .forEach(batch::add);
-                } else if (!batch.flush() && running.isEmpty()) {
+                    done.get().forEach(busy::remove);
+                } else if (!batch.flush() && busy.isEmpty()) {
                     return;
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
-        }
-    }
-
-    /** A file on which a parser breaks must not come first in every later run. */
-    private static List<DocumentRow> takeResult(Future<List<DocumentRow>> done, List<DocumentRow> rows)
-            throws IOException, InterruptedException {
-        try {
-            return done.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException || e.getCause() instanceof FaultException) {
-                throw FileCache.unwrap(e);
-            }
-            LOG.log(Level.WARNING, "event=document-text-broken", e.getCause());
-            return rows.stream()
-                    .map(row -> row.withText(null, Extraction.withoutText(TextState.DAMAGED)))
-                    .toList();
+            throw FileCache.unwrap(e);
         }
     }
 
-    /** Lists the next documents by item, so that an email is parsed once. */
-    private Collection<List<DocumentRow>> listPending(Owner owner, Stream<UUID> busy) throws IOException {
+    private List<DocumentRow> listPending(Owner owner, Stream<UUID> busy) throws IOException {
         boolean isLocating = new MediaFiles(workspace).isLocating(owner)
                 || copies.status(owner).state() == MediaStatus.CopyState.RUNNING;
         return workspace
                 .catalogue()
-                .read("documents_pending", DocumentRow::read, owner.shard(), isLocating, busy.toArray(UUID[]::new))
-                .stream()
-                .collect(Collectors.groupingBy(row -> row.id().item(), LinkedHashMap::new, Collectors.toList()))
-                .values();
+                .read("documents_pending", DocumentRow::read, owner.shard(), isLocating, busy.toArray(UUID[]::new));
     }
 
-    private List<DocumentRow> extract(Owner owner, List<DocumentRow> rows) throws IOException, InterruptedException {
+    private static List<List<DocumentRow>> group(List<DocumentRow> rows) {
+        List<List<DocumentRow>> groups = new ArrayList<>();
+        long bytes = 0;
+        for (DocumentRow row : rows) {
+            if (groups.isEmpty() || groups.getLast().size() == GROUP_FILES || bytes + row.bytes() > GROUP_BYTES) {
+                groups.add(new ArrayList<>());
+                bytes = 0;
+            }
+            groups.getLast().add(row);
+            bytes += row.bytes();
+        }
+        return groups;
+    }
+
+    private List<DocumentRow> extract(Owner owner, List<DocumentRow> rows, TextBatch batch)
+            throws IOException, InterruptedException {
         lanes.acquire();
-        try (var files =
-                new DocumentFiles(workspace, owner, rows.getFirst().id().item())) {
-            return rows.stream().map(row -> extract(files, row)).toList();
+        try (var files = new DocumentFiles(workspace, owner)) {
+            new GroupExtraction(files, extractor, batch).run(rows);
+            return rows;
         } finally {
             lanes.release();
-        }
-    }
-
-    private DocumentRow extract(DocumentFiles files, DocumentRow row) {
-        if (row.bytes() > MAX_BYTES) {
-            return row.withText(null, Extraction.withoutText(TextState.TOO_LARGE));
-        }
-        try {
-            UUID hash = new Sha256().add(files.provide(row.id().number())).id();
-            return row.withText(
-                    hash,
-                    extractor.extract(
-                            files.getFolder(), row.type(), row.limit(), row.id().number() == 0));
-        } catch (IOException | FaultException e) {
-            return row.withText(row.content(), Extraction.withoutText(DocumentFiles.explain(e)));
         }
     }
 }

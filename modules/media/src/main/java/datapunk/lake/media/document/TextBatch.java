@@ -7,6 +7,7 @@ import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
 import io.vertx.core.json.JsonArray;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Masks and stores the texts of one account. Batches grow over time, because each makes the search index rewrite files. */
 final class TextBatch {
-    private static final int MAX_CHARS = 3_000_000;
+    private static final int MAX_CHARS = 5_000_000;
     private static final int MAX_ROWS = 1_000;
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -33,7 +34,7 @@ final class TextBatch {
         this.owner = owner;
     }
 
-    void add(DocumentRow row) {
+    synchronized void add(DocumentRow row) {
         rows.put(row.id(), row);
         chars += Objects.requireNonNullElse(row.extraction().text(), "").length();
         if (chars > MAX_CHARS || rows.size() >= MAX_ROWS || System.nanoTime() - started > waitNanos) {
@@ -42,12 +43,12 @@ final class TextBatch {
     }
 
     /** Lists the items whose rows are not stored yet. */
-    Stream<UUID> listItems() {
-        return rows.keySet().stream().map(id -> id.item().item());
+    synchronized Stream<UUID> listItems() {
+        return rows.keySet().stream().map(id -> id.item().item()).toList().stream();
     }
 
     /** Returns whether there was anything to store. */
-    boolean flush() {
+    synchronized boolean flush() {
         if (rows.isEmpty()) {
             return false;
         }
@@ -55,20 +56,18 @@ final class TextBatch {
                 .flatMap(row -> row.extraction().splitPages().stream())
                 .toList());
         var json = new JsonArray();
+        List<String> texts = new ArrayList<>();
         int from = 0;
         for (DocumentRow row : rows.values()) {
             int to = from + row.extraction().splitPages().size();
-            json.add(row.toJson()
-                    .put("masking", masked.version())
-                    .put(
-                            "text",
-                            to == from ? null : String.join("\f", masked.texts().subList(from, to))));
+            texts.add(String.join("\f", masked.texts().subList(from, to)));
+            json.add(row.toJson().put("masking", masked.version()).put("text", to == from ? null : texts.size()));
             from = to;
         }
-        workspace.ask(FeedApi.STORE_TEXTS, new FeedApi.StoreTexts(owner, json.encode()));
+        workspace.ask(FeedApi.STORE_TEXTS, new FeedApi.StoreTexts(owner, json.encode(), texts));
         rows.clear();
         chars = 0;
-        waitNanos = Math.min(2 * waitNanos, MAX_WAIT_NANOS);
+        waitNanos = Math.min(4 * waitNanos, MAX_WAIT_NANOS);
         started = System.nanoTime();
         return true;
     }

@@ -5,6 +5,7 @@ import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.documents.DocumentText;
 import datapunk.lake.media.image.Decoder;
+import datapunk.lake.media.image.Renderer;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,10 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 
@@ -26,6 +30,8 @@ record TextExtractor(DocumentTools tools) {
     private static final int BUFFER_CHARS = 1 << 15;
     private static final int MAX_SIGNATURE_OFFSET = 1024;
     private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
+    private static final String PDF_OPTIONS = "-layout -htmlmeta -enc UTF-8";
+    private static final Duration GROUP_TIME = Duration.ofSeconds(10);
     private static final String TEXT_START = "<body>\n<pre>\n";
     private static final String TEXT_END = "</pre>\n</body>\n</html>\n";
 
@@ -66,8 +72,32 @@ record TextExtractor(DocumentTools tools) {
         if (!tools.has("pdftotext")) {
             return Extraction.withoutText(TextState.NEEDS_POPPLER);
         }
-        Decoder.Exit exit = tools.run(folder, true, "pdftotext", "-layout -htmlmeta -enc UTF-8 file -");
-        Path output = folder.resolve(DocumentTools.OUTPUT);
+        Decoder.Exit exit = tools.run(folder, true, "pdftotext", PDF_OPTIONS + " file -");
+        return readOutput(folder.resolve(DocumentTools.OUTPUT), exit, limit);
+    }
+
+    /** Converts several PDFs in one shell, which saves three processes for each. It gives up early on a slow one. */
+    void prepare(Path folder, List<String> names) throws IOException {
+        if (names.size() > 1 && tools.has("pdftotext")) {
+            new DocumentTools(tools.programs(), GROUP_TIME)
+                    .runScript(
+                            folder,
+                            true,
+                            "ulimit -t 2; for f; do \"$0\" " + PDF_OPTIONS + " $f - >$f.txt 2>/dev/null; done",
+                            "pdftotext",
+                            names);
+        }
+    }
+
+    /** Returns the text of a file that {@link #prepare} has converted to its end. */
+    Optional<Extraction> readPrepared(Path file, int limit) throws IOException {
+        Path output = file.resolveSibling(file.getFileName() + ".txt");
+        return Files.exists(output) && Renderer.endsWith(output, "\f" + TEXT_END)
+                ? Optional.of(readOutput(output, new Decoder.Exit(true, false, ""), limit))
+                : Optional.empty();
+    }
+
+    private static Extraction readOutput(Path output, Decoder.Exit exit, int limit) throws IOException {
         var pages = new PageCollector(limit);
         Instant created;
         long bytes = Math.max(0, Files.size(output) - (exit.succeeded() ? TEXT_END.length() : 0));

@@ -202,7 +202,8 @@ public final class Renderer {
         return Files.exists(input.output()) && endsWith(input.output(), EmbeddedJpeg.END);
     }
 
-    private static boolean endsWith(Path file, String end) throws IOException {
+    /** Whether a file ends with these characters of ISO 8859-1. */
+    public static boolean endsWith(Path file, String end) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Math.max(0, Files.size(file) - end.length()));
             return new String(in.readNBytes(end.length()), StandardCharsets.ISO_8859_1).equals(end);

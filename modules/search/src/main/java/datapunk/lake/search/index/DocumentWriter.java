@@ -52,7 +52,7 @@ final class DocumentWriter implements AutoCloseable {
                     && queued.stream().mapToLong(Chunk::chars).sum() < QUEUED_CHARS) {
                 queued.add(new Chunk(
                         CompletableFuture.runAsync(() -> add(chunk, helpers), helper),
-                        chunk.stream().mapToLong(item -> item.texts().length()).sum()));
+                        chunk.stream().mapToLong(FeedItem::countChars).sum()));
             } else {
                 add(chunk, own);
             }

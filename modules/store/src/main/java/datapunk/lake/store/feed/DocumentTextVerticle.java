@@ -40,7 +40,12 @@ public final class DocumentTextVerticle extends VerticleBase {
         return writing.connections().transaction(connection -> {
             var change = new TransactionChange(connection, request.owner(), writing.hint());
             new Statements(connection, DocumentTextVerticle.class)
-                    .execute("store_texts", request.owner().shard(), change.generation(), request.rows());
+                    .execute(
+                            "store_texts",
+                            request.owner().shard(),
+                            change.generation(),
+                            request.rows(),
+                            request.texts().toArray(String[]::new));
             change.builder().derived(Set.of(ObservationKind.DOCUMENT), Change.TIMELESS, Change.TIMELESS);
             return change.log().orElseThrow();
         });

@@ -15,7 +15,6 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.scan.ItemScan;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
@@ -27,7 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Gatherers;
 
 /** Reads items for the change feed, a few megabytes at a time. */
 final class FeedItems {
@@ -36,6 +35,7 @@ final class FeedItems {
     private static final int IS_CUT = 17;
     private static final int ENVELOPE = 22;
     private static final int FILES = 23;
+    private static final int FILE_FIELDS = 5;
     private static final Map<String, ObservationKind> KINDS = Arrays.stream(ObservationKind.values())
             .collect(Collectors.toMap(ObservationKind::code, Function.identity()));
 
@@ -145,17 +145,17 @@ final class FeedItems {
     }
 
     private static List<FeedItem.FileText> readFiles(Row row) {
-        JsonArray files = row.getJsonArray(FILES);
-        return files == null
+        List<String> fields = texts(row, FILES);
+        return fields.isEmpty()
                 ? List.of()
-                : IntStream.range(0, files.size())
-                        .mapToObj(files::getJsonArray)
+                : fields.stream()
+                        .gather(Gatherers.windowFixed(FILE_FIELDS))
                         .map(file -> new FeedItem.FileText(
-                                file.getInteger(0),
-                                Objects.requireNonNullElse(file.getString(3), ""),
-                                file.getBoolean(1),
-                                file.getString(2),
-                                file.getLong(4)))
+                                Integer.parseInt(file.get(0)),
+                                file.get(1),
+                                Boolean.parseBoolean(file.get(2)),
+                                file.get(3),
+                                Long.parseLong(file.get(4))))
                         .toList();
     }
 

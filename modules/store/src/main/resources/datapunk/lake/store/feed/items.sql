@@ -45,12 +45,12 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
        || case when %2$s and s.kind in ('call', 'watch') and i.t_end > i.start and isfinite(i.t_end)
                then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end,
        case when %2$s and i.text_hashes is not null then
-           (select json_agg(json_build_array(d.number, d.pages > 0, d.text,
-                                             case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end,
-                                             mail_millis(coalesce(d.created, '-infinity')))
-                            order by d.number, d.item)
-            from document_text d
-            where d.item = any (i.text_items) and d.shard_key = $1 and (d.number = 0 or d.t = i.t) and d.text is not null) end
+           array(select unnest(array[d.number::text,
+                                     concat(case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end),
+                                     (d.pages > 0)::text, d.text, mail_millis(coalesce(d.created, '-infinity'))::text])
+                 from (select * from document_text d
+                       where d.shard_key = $1 and d.item = any (i.text_items) and (d.number = 0 or d.t = i.t) and d.text is not null
+                       order by d.number, d.item) d) end
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

@@ -36,6 +36,12 @@ public record FeedItem(
     /** The position is unknown. */
     public static final long NO_CELL = -1;
 
+    /** Counts the characters of its texts and files. */
+    public long countChars() {
+        return texts.length()
+                + files.stream().mapToLong(file -> file.text().length()).sum();
+    }
+
     /**
      * The text of a file, with a form feed between pages.
      *

@@ -1,0 +1,87 @@
+package datapunk.lake.media.document;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.Type;
+import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.model.hash.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Extracts the texts of a few documents into a batch. The failure of one does not affect the others. Blocks. */
+record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch batch) {
+    private static final Logger LOG = Logger.getLogger(GroupExtraction.class.getName());
+    private static final long MAX_BYTES = 256L << 20;
+
+    private record Input(DocumentRow row, Path file, UUID hash) {}
+
+    void run(List<DocumentRow> rows) throws IOException, InterruptedException {
+        Path folder = files.getFolder();
+        files.prefetch(rows.stream().map(DocumentRow::id));
+        List<Input> inputs = new ArrayList<>();
+        for (DocumentRow row : rows) {
+            Path file = folder.resolve("f" + inputs.size());
+            attempt(row, () -> provide(row, file)).ifPresent(inputs::add);
+        }
+        extractor.prepare(
+                folder,
+                inputs.stream()
+                        .filter(one -> one.row().type() == Type.PDF)
+                        .map(one -> one.file().getFileName().toString())
+                        .toList());
+        List<Input> others = new ArrayList<>();
+        for (Input input : inputs) {
+            extractor
+                    .readPrepared(input.file(), input.row().limit())
+                    .ifPresentOrElse(
+                            read -> batch.add(input.row().withText(input.hash(), read)), () -> others.add(input));
+        }
+        for (Input input : others) {
+            DocumentRow row = input.row();
+            Files.move(input.file(), folder.resolve(DocumentTools.INPUT), StandardCopyOption.REPLACE_EXISTING);
+            attempt(
+                            row,
+                            () -> extractor.extract(
+                                    folder, row.type(), row.limit(), row.id().number() == 0))
+                    .ifPresent(read -> batch.add(row.withText(input.hash(), read)));
+        }
+    }
+
+    private Input provide(DocumentRow row, Path target) throws IOException {
+        if (row.bytes() > MAX_BYTES) {
+            throw MediaFaults.TOO_LARGE.exception();
+        }
+        Path file = files.provide(row.id());
+        UUID hash = new Sha256().add(file).id();
+        return new Input(row, Files.move(file, target), hash);
+    }
+
+    /** Runs a step, or stores why it has failed. A file on which a parser breaks must not come first in every later run. */
+    private <T> Optional<T> attempt(DocumentRow row, Callable<T> step) throws InterruptedException {
+        var task = new FutureTask<>(step);
+        task.run();
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedException();
+        }
+        if (task.state() == Future.State.SUCCESS) {
+            return Optional.of(task.resultNow());
+        }
+        Throwable error = task.exceptionNow();
+        boolean isExpected = error instanceof IOException || error instanceof FaultException;
+        LOG.log(isExpected ? Level.FINE : Level.WARNING, "event=document-text-unreadable", error);
+        batch.add(row.withText(
+                null, Extraction.withoutText(isExpected ? DocumentFiles.explain(error) : TextState.DAMAGED)));
+        return Optional.empty();
+    }
+}
