@@ -43,7 +43,8 @@ final class OfficeExtractor {
             "h2",
             "h3",
             "h4");
-    private static final Set<String> GAPS = Set.of("w:tab", "text:tab", "text:s", "text:note-citation");
+    private static final Set<String> GAPS =
+            Set.of("w:tab", "text:tab", "text:s", "text:note-citation", "dc:creator", "dc:date");
 
     /** Deleted text, copies for older programs, and markup with text of its own. */
     private static final Set<String> SKIPPED = Set.of(
