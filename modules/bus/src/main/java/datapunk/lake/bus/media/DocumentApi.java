@@ -41,7 +41,7 @@ public final class DocumentApi {
 
     /** Narrows a list. The year is that in the zone, and 0 stands for documents without a time. */
     public record Filter(
-            Optional<DocumentSummary.Type> type,
+            Optional<DocumentSummary.FileType> type,
             Optional<Integer> year,
             Optional<DocumentSummary.Source> source,
             ZoneId zone) {}

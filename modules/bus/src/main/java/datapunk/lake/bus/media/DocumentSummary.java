@@ -17,7 +17,7 @@ import java.util.Optional;
 public record DocumentSummary(
         DocumentId id,
         String name,
-        Type type,
+        FileType type,
         long bytes,
         Source source,
         Optional<Instant> time,
@@ -29,7 +29,7 @@ public record DocumentSummary(
         String excerpt) {
 
     /** The kind of file. Screenshots are not listed. */
-    public enum Type {
+    public enum FileType {
         PDF,
         WORD,
         SPREADSHEET,

@@ -5,8 +5,8 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.Decoder;
@@ -43,14 +43,14 @@ record DocumentPages(Workspace workspace, DocumentTools tools, DocumentQueries q
                 file,
                 0,
                 Files.size(file),
-                document.type() == Type.PDF ? "application/pdf" : "application/octet-stream",
+                document.type() == FileType.PDF ? "application/pdf" : "application/octet-stream",
                 document.name());
     }
 
     MediaApi.Thumbnail render(DocumentApi.RenderPage request) throws IOException {
         Owner owner = request.document().owner();
         DocumentSummary document = queries.find(request.document());
-        if (!tools.has("pdftoppm") && document.type() == Type.PDF) {
+        if (!tools.has("pdftoppm") && document.type() == FileType.PDF) {
             throw POPPLER_MISSING.exception();
         }
         if (!document.hasPreview() || request.page() < 1 || request.page() > document.pages()) {

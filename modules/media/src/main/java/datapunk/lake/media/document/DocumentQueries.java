@@ -3,8 +3,8 @@ package datapunk.lake.media.document;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentSummary;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.model.Owner;
@@ -105,7 +105,7 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
     }
 
     private DocumentSummary readSummary(Row row) {
-        Type type = Type.valueOf(row.getString("type"));
+        FileType type = FileType.valueOf(row.getString("type"));
         TextState state = TextState.valueOf(row.getString("state"));
         int pages = row.getInteger("pages");
         return new DocumentSummary(
@@ -123,7 +123,7 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                 state,
                 pages,
                 row.getBoolean("truncated"),
-                type == Type.PDF && pages > 0 && tools.has("pdftoppm"),
+                type == FileType.PDF && pages > 0 && tools.has("pdftoppm"),
                 row.getString("excerpt"));
     }
 

@@ -1,8 +1,8 @@
 package datapunk.lake.media.document;
 
 import datapunk.lake.bus.media.DocumentId;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.bus.store.ItemId;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DocumentRow(
         DocumentId id,
-        Type type,
+        FileType type,
         long bytes,
         int limit,
         @Nullable UUID content,
@@ -36,7 +36,7 @@ record DocumentRow(
         OffsetDateTime created = row.getOffsetDateTime("created");
         return new DocumentRow(
                 readId(row),
-                Type.valueOf(row.getString("type")),
+                FileType.valueOf(row.getString("type")),
                 row.getLong("bytes"),
                 Math.min(TextExtractor.MAX_CHARS, MAX_EMAIL_CHARS / row.getInteger("files")),
                 row.getUUID("content"),
@@ -71,7 +71,7 @@ record DocumentRow(
 
     /** Takes a new text, and notes which of its pages need OCR. */
     DocumentRow withText(@Nullable UUID hash, Extraction read) {
-        List<String> pages = type == Type.PDF && read.pages() > 0 && read.state() != TextState.SECRET
+        List<String> pages = type == FileType.PDF && read.pages() > 0 && read.state() != TextState.SECRET
                 ? read.splitPages()
                 : List.of();
         List<Integer> sparse = IntStream.rangeClosed(1, pages.size())

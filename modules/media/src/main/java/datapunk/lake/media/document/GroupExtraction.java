@@ -1,8 +1,8 @@
 package datapunk.lake.media.document;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
@@ -37,7 +37,7 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
         extractor.prepare(
                 folder,
                 inputs.stream()
-                        .filter(one -> one.row().type() == Type.PDF)
+                        .filter(one -> one.row().type() == FileType.PDF)
                         .map(one -> one.file().getFileName().toString())
                         .toList());
         List<Input> others = new ArrayList<>();

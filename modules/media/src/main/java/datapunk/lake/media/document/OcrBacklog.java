@@ -2,8 +2,8 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.DocumentId;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Workspace;
@@ -60,7 +60,7 @@ final class OcrBacklog implements AccountLanes.Task {
         try (var files = new DocumentFiles(workspace, owner)) {
             Path file = files.provide(stored.id());
             var recogniser = new PageRecogniser(tools, files.getFolder(), languages);
-            if (stored.type() == Type.SCREENSHOT) {
+            if (stored.type() == FileType.SCREENSHOT) {
                 file = workspace
                         .renderer()
                         .render(
@@ -73,8 +73,9 @@ final class OcrBacklog implements AccountLanes.Task {
                 int page = pages.get(done);
                 turn.lock();
                 try {
-                    String text =
-                            stored.type() == Type.SCREENSHOT ? recogniser.readImage(file) : recogniser.readPage(page);
+                    String text = stored.type() == FileType.SCREENSHOT
+                            ? recogniser.readImage(file)
+                            : recogniser.readPage(page);
                     read = insert(read, page, text, stored.limit(), done + 1 == pages.size());
                 } catch (FaultException e) {
                     read = read.withPages(
@@ -102,7 +103,7 @@ final class OcrBacklog implements AccountLanes.Task {
         int room = limit
                 + before.length()
                 - pages.stream().mapToInt(String::length).sum();
-        Extraction found = new PageCollector(room).add(recognised).finish(Type.TEXT, null);
+        Extraction found = new PageCollector(room).add(recognised).finish(FileType.TEXT, null);
         pages.set(page - 1, room > 0 ? found.splitPages().getFirst().strip() : before);
         boolean hasText = !pages.stream().allMatch(String::isEmpty);
         return read.withPages(

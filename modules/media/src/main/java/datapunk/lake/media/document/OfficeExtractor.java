@@ -1,7 +1,7 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.formats.xlsx.SheetTexts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,7 @@ final class OfficeExtractor {
         this.isSpreadsheet = isSpreadsheet;
     }
 
-    static Extraction extract(Path file, Type type, int limit) {
+    static Extraction extract(Path file, FileType type, int limit) {
         var pages = new PageCollector(limit);
         try (var zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             if (read(zip, "META-INF/manifest.xml", MAX_METADATA_BYTES).contains("encryption-data")
@@ -79,7 +79,7 @@ final class OfficeExtractor {
                 }
                 String csv = SheetTexts.read(Files.readAllBytes(file), 4 * limit);
                 pages.addCsv(csv).cutIf(csv.getBytes(StandardCharsets.UTF_8).length >= 4 * limit);
-            } else if (!new OfficeExtractor(pages, type == Type.SPREADSHEET).addParts(zip)) {
+            } else if (!new OfficeExtractor(pages, type == FileType.SPREADSHEET).addParts(zip)) {
                 return Extraction.withoutText(TextState.UNSUPPORTED);
             }
             return pages.finish(

@@ -1,7 +1,7 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.media.image.Decoder;
 import io.vertx.core.json.JsonArray;
 import java.io.File;
@@ -29,7 +29,7 @@ final class OfficeProcess {
     /** Reads the file in the current folder, given its type and the limit. */
     static void main(String[] arguments) throws IOException {
         Extraction read = OfficeExtractor.extract(
-                Path.of(DocumentTools.INPUT), Type.valueOf(arguments[0]), Integer.parseInt(arguments[1]));
+                Path.of(DocumentTools.INPUT), FileType.valueOf(arguments[0]), Integer.parseInt(arguments[1]));
         Files.write(
                 Path.of(DocumentTools.OUTPUT),
                 new JsonArray()
@@ -43,7 +43,7 @@ final class OfficeProcess {
     }
 
     /** Reads a small file in this process, because starting Java takes much longer. */
-    static Extraction extract(Path folder, Type type, int limit, Duration timeLimit) throws IOException {
+    static Extraction extract(Path folder, FileType type, int limit, Duration timeLimit) throws IOException {
         Path file = folder.resolve(DocumentTools.INPUT);
         if (Files.size(file) <= MAX_BYTES_IN_HEAP && !isLargeInside(file)) {
             return OfficeExtractor.extract(file, type, limit);

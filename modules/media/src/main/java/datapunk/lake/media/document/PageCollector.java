@@ -1,7 +1,7 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.formats.documents.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -102,8 +102,8 @@ final class PageCollector {
     }
 
     /** Leaves out the pages that hold keys, and the sheets that list passwords. */
-    Extraction finish(Type type, @Nullable Instant created) {
-        boolean hasPages = breaks > 0 && type != Type.WORD && type != Type.TEXT;
+    Extraction finish(FileType type, @Nullable Instant created) {
+        boolean hasPages = breaks > 0 && type != FileType.WORD && type != FileType.TEXT;
         String all = hasPages ? text.toString() : text.toString().replace('\f', '\n');
         List<String> pages = List.of((all.endsWith("\f") ? all.substring(0, all.length() - 1) : all).split("\f", -1));
         List<String> kept =
@@ -113,14 +113,14 @@ final class PageCollector {
         TextState state = hasText ? TextState.READY : hasSecrets ? TextState.SECRET : TextState.EMPTY;
         return new Extraction(
                 state,
-                String.join("\f", kept).replace("\t", type == Type.PDF ? " " : "  "),
+                String.join("\f", kept).replace("\t", type == FileType.PDF ? " " : "  "),
                 hasPages ? Math.max(breaks, pages.size()) : 0,
                 truncated || (hasSecrets && hasText),
                 created);
     }
 
-    private static boolean isSecret(Type type, String page) {
-        return type == Type.SPREADSHEET
+    private static boolean isSecret(FileType type, String page) {
+        return type == FileType.SPREADSHEET
                 ? SecretFile.isSecret(page.getBytes(StandardCharsets.UTF_8))
                 : SecretFile.hasKeys(page);
     }

@@ -1,7 +1,7 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.documents.DocumentText;
 import datapunk.lake.media.image.Decoder;
@@ -36,7 +36,7 @@ record TextExtractor(DocumentTools tools) {
     private static final String TEXT_END = "</pre>\n</body>\n</html>\n";
 
     /** Reads at most {@code limit} characters of {@link DocumentTools#INPUT} in a folder. Plain text is left out if its item has it. */
-    Extraction extract(Path folder, Type type, int limit, boolean isItem) throws IOException {
+    Extraction extract(Path folder, FileType type, int limit, boolean isItem) throws IOException {
         Path file = folder.resolve(DocumentTools.INPUT);
         ContentHead head;
         try (InputStream in = Files.newInputStream(file)) {
@@ -47,9 +47,9 @@ record TextExtractor(DocumentTools tools) {
             return OfficeProcess.extract(folder, type, limit, tools.timeLimit());
         }
         if (start.startsWith(OLE) || start.startsWith("{\\rtf")) {
-            return readLegacy(folder, start.startsWith(OLE) ? type : Type.WORD, limit);
+            return readLegacy(folder, start.startsWith(OLE) ? type : FileType.WORD, limit);
         }
-        if (start.startsWith("%PDF") || (type == Type.PDF && start.contains("%PDF-"))) {
+        if (start.startsWith("%PDF") || (type == FileType.PDF && start.contains("%PDF-"))) {
             return readPdf(folder, limit);
         }
         try (InputStream in = Files.newInputStream(file)) {
@@ -57,13 +57,13 @@ record TextExtractor(DocumentTools tools) {
             if (plain.isSecret()) {
                 return Extraction.withoutText(TextState.SECRET);
             }
-            if (type == Type.PDF || (plain.text().isEmpty() && plain.type().startsWith("application/"))) {
+            if (type == FileType.PDF || (plain.text().isEmpty() && plain.type().startsWith("application/"))) {
                 return Extraction.withoutText(TextState.DAMAGED);
             }
             boolean isCut = plain.text().length() >= DocumentText.LONGEST - 1;
             return isItem && !plain.text().isEmpty()
                     ? new Extraction(TextState.READY, null, 0, isCut, null)
-                    : new PageCollector(limit).add(plain.text()).cutIf(isCut).finish(Type.TEXT, null);
+                    : new PageCollector(limit).add(plain.text()).cutIf(isCut).finish(FileType.TEXT, null);
         }
     }
 
@@ -112,11 +112,11 @@ record TextExtractor(DocumentTools tools) {
                 pages.add(new String(buffer, 0, n));
             }
         }
-        return check(exit, pages.cutIf(!exit.succeeded()).finish(Type.PDF, created));
+        return check(exit, pages.cutIf(!exit.succeeded()).finish(FileType.PDF, created));
     }
 
-    private Extraction readLegacy(Path folder, Type type, int limit) throws IOException {
-        String program = type == Type.SPREADSHEET ? "xls2csv" : type == Type.PRESENTATION ? "catppt" : "catdoc";
+    private Extraction readLegacy(Path folder, FileType type, int limit) throws IOException {
+        String program = type == FileType.SPREADSHEET ? "xls2csv" : type == FileType.PRESENTATION ? "catppt" : "catdoc";
         if (!tools.has(program)) {
             return Extraction.withoutText(TextState.NEEDS_CATDOC);
         }
@@ -126,12 +126,12 @@ record TextExtractor(DocumentTools tools) {
             if (text.isBlank() && isEncryptedZip(folder.resolve(DocumentTools.INPUT))) {
                 return Extraction.withoutText(TextState.ENCRYPTED);
             }
-            var pages = type == Type.SPREADSHEET
+            var pages = type == FileType.SPREADSHEET
                     ? new PageCollector(limit).addCsv(text)
                     : new PageCollector(limit).add(text);
             // catppt leaves out text boxes, and none of these programs reports all files that it cannot read.
-            pages.cutIf(in.read() >= 0 || !exit.succeeded() || type == Type.PRESENTATION);
-            Extraction read = check(exit, pages.finish(type == Type.SPREADSHEET ? type : Type.WORD, null));
+            pages.cutIf(in.read() >= 0 || !exit.succeeded() || type == FileType.PRESENTATION);
+            Extraction read = check(exit, pages.finish(type == FileType.SPREADSHEET ? type : FileType.WORD, null));
             return read.state() == TextState.EMPTY ? Extraction.withoutText(TextState.UNSUPPORTED) : read;
         }
     }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.bus.media.DocumentSummary.Type;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ class TextExtractorTest {
 
     private DocumentTools tools = DocumentTools.installed();
 
-    private Extraction extract(Type type, String content) throws IOException {
+    private Extraction extract(FileType type, String content) throws IOException {
         Files.writeString(folder.resolve("file"), content, ISO_8859_1);
         return new TextExtractor(tools).extract(folder, type, 1000, false);
     }
@@ -53,7 +53,7 @@ class TextExtractorTest {
     @Test
     void aWordFileGivesItsRowsFooterAndDateButNoDeletedText() throws IOException {
         Extraction read = extract(
-                Type.WORD,
+                FileType.WORD,
                 zip(
                         "word/footer1.xml",
                         "<w:p><w:t>Müller &amp; Co</w:t></w:p>",
@@ -73,7 +73,7 @@ class TextExtractorTest {
         assertEquals(
                 List.of("two", "", "ten"),
                 extract(
-                                Type.PRESENTATION,
+                                FileType.PRESENTATION,
                                 zip(
                                         "ppt/slides/slide10.xml",
                                         "<a:t>ten</a:t>",
@@ -88,7 +88,7 @@ class TextExtractorTest {
     void aFileThatExpandsBeyondTheLimitGivesItsStart() throws IOException {
         assertEquals(
                 new Extraction(TextState.READY, "Anfänge", 0, true, null),
-                extract(Type.WORD, zip("word/document.xml", "<w:t>Anfänge</w:t>" + " ".repeat(33 << 20))));
+                extract(FileType.WORD, zip("word/document.xml", "<w:t>Anfänge</w:t>" + " ".repeat(33 << 20))));
     }
 
     @Test
@@ -96,17 +96,18 @@ class TextExtractorTest {
         String sheet = "site;password;|shop;hunter;|"
                 .replace(";", "<table:table-cell/>")
                 .replace("|", "</table:table-row>");
-        Extraction read = extract(Type.SPREADSHEET, zip("content.xml", sheet + "</table:table>"));
+        Extraction read = extract(FileType.SPREADSHEET, zip("content.xml", sheet + "</table:table>"));
         assertEquals(List.of(TextState.SECRET, ""), List.of(read.state(), read.text()));
         assertEquals(
-                Extraction.withoutText(TextState.SECRET), extract(Type.SPREADSHEET, "site,password\nshop,hunter\n"));
+                Extraction.withoutText(TextState.SECRET),
+                extract(FileType.SPREADSHEET, "site,password\nshop,hunter\n"));
     }
 
     @Test
     void catdocReadsRichText() throws IOException {
         assertEquals(
                 "Grüße",
-                extract(Type.WORD, "{\\rtf1\\ansi\\ansicpg1252 Gr\\'fc\\'dfe\\par}")
+                extract(FileType.WORD, "{\\rtf1\\ansi\\ansicpg1252 Gr\\'fc\\'dfe\\par}")
                         .text());
     }
 
@@ -114,29 +115,31 @@ class TextExtractorTest {
     void eachFailureHasItsReason() throws IOException {
         assertEquals(
                 TextState.DAMAGED,
-                extract(Type.WORD, zip("content.xml", "<p>a</p>").substring(0, 50))
+                extract(FileType.WORD, zip("content.xml", "<p>a</p>").substring(0, 50))
                         .state());
         assertEquals(
-                TextState.DAMAGED, extract(Type.PDF, "<html>Not found</html>").state());
+                TextState.DAMAGED,
+                extract(FileType.PDF, "<html>Not found</html>").state());
         assertEquals(
                 TextState.ENCRYPTED,
-                extract(Type.WORD, zip("META-INF/manifest.xml", "<manifest:encryption-data/>"))
+                extract(FileType.WORD, zip("META-INF/manifest.xml", "<manifest:encryption-data/>"))
                         .state());
         assertEquals(
                 TextState.UNSUPPORTED,
-                extract(Type.WORD, zip("Index/Document.iwa", "")).state());
+                extract(FileType.WORD, zip("Index/Document.iwa", "")).state());
         replacePoppler("exec sleep 60", Duration.ofMillis(50));
-        assertEquals(TextState.TIMEOUT, extract(Type.PDF, "%PDF-1.4").state());
+        assertEquals(TextState.TIMEOUT, extract(FileType.PDF, "%PDF-1.4").state());
         tools = DocumentTools.in("");
         assertEquals(List.of("poppler-utils", "catdoc", "tesseract-ocr"), tools.listMissing());
-        assertEquals(TextState.NEEDS_POPPLER, extract(Type.PDF, "%PDF-1.4").state());
-        assertEquals(TextState.NEEDS_CATDOC, extract(Type.WORD, "{\\rtf1 a}").state());
+        assertEquals(TextState.NEEDS_POPPLER, extract(FileType.PDF, "%PDF-1.4").state());
+        assertEquals(
+                TextState.NEEDS_CATDOC, extract(FileType.WORD, "{\\rtf1 a}").state());
     }
 
     @Test
     void endlessOutputIsCutAndMarked() throws IOException {
         replacePoppler("exec yes", Duration.ofMinutes(1));
-        Extraction read = extract(Type.PDF, "%PDF-1.4");
+        Extraction read = extract(FileType.PDF, "%PDF-1.4");
         assertEquals(
                 List.of(TextState.READY, true, 1001),
                 List.of(read.state(), read.truncated(), read.text().length()));
@@ -150,7 +153,7 @@ class TextExtractorTest {
         for (int i = 0; i < 2000; i++) {
             String text =
                     random.ints(30, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining()) + "\f";
-            Extraction read = new PageCollector(random.nextInt(1, 60)).add(text).finish(Type.PDF, null);
+            Extraction read = new PageCollector(random.nextInt(1, 60)).add(text).finish(FileType.PDF, null);
             assertTrue(UTF_8.newEncoder().canEncode(read.text()) && !read.text().contains("\0"), text);
             assertEquals(text.chars().filter(c -> c == '\f').count(), read.pages());
             assertTrue(read.truncated() || read.splitPages().size() == read.pages(), text);

@@ -56,7 +56,7 @@ public final class DocumentRoutes {
     private void list(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
         var filter = new DocumentApi.Filter(
-                readChoice(params, "type", EnumSet.complementOf(EnumSet.of(DocumentSummary.Type.SCREENSHOT))),
+                readChoice(params, "type", EnumSet.complementOf(EnumSet.of(DocumentSummary.FileType.SCREENSHOT))),
                 params.text("year").map(_ -> params.integer("year", 0, 0, 9999)),
                 readChoice(params, "source", EnumSet.allOf(DocumentSummary.Source.class)),
                 ZoneId.of(params.zone()));
@@ -68,11 +68,10 @@ public final class DocumentRoutes {
     private static <E extends Enum<E>> Optional<E> readChoice(Params params, String name, Set<E> choices) {
         Map<String, E> byName = new LinkedHashMap<>();
         choices.forEach(choice -> byName.put(choice.name().toLowerCase(Locale.ROOT), choice));
-        Optional<String> given = params.text(name);
-        if (given.isPresent() && !byName.containsKey(given.get())) {
-            throw Params.malformed(name, "must be one of " + String.join(", ", byName.keySet()) + ".");
-        }
-        return given.map(byName::get);
+        return params.text(name)
+                .map(given -> Optional.ofNullable(byName.get(given))
+                        .orElseThrow(() ->
+                                Params.malformed(name, "must be one of " + String.join(", ", byName.keySet()) + ".")));
     }
 
     private void setOcr(RoutingContext ctx) {

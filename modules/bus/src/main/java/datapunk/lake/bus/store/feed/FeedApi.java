@@ -48,7 +48,7 @@ public final class FeedApi {
 
     private FeedApi() {}
 
-    /** The new values of some rows, as a JSON array of objects by column. Their {@code text} is a position in the list, from 1. */
+    /** The new values of some rows, as a JSON array of objects by column. Their text is a position in the list, from 1. */
     public record StoreTexts(Owner owner, String rows, List<String> texts) implements BusMessage {}
 
     /** Requests the files of an account's chats. */
