@@ -7258,7 +7258,7 @@ components:
       description: |
         A stay or move is identified by any moment within it. Required fields by kind:
 
-        - `name-place`: `lon`, `lat`, `name`.
+        - `name-place`: `lon`, `lat`, `name`, and optionally `category`. The latest one sets both.
         - `move-stay`: `at`, `lon`, `lat`.
         - `retime-stay`: `at`, `start`, `end`.
         - `merge-stays`: `first`, `last`.
@@ -7327,6 +7327,7 @@ components:
           minimum: 100
           maximum: 1000
           description: Optional for `name-place`, in metres. Beyond 100 m, it only applies to a place that you have not named.
+        category: {type: string, pattern: '^[a-z0-9_]{0,50}$', description: 'An OpenStreetMap tag value, such as `restaurant`.'}
         place: {$ref: '#/components/schemas/CorrectionPosition'}
         from: {$ref: '#/components/schemas/CorrectionPosition'}
         to: {$ref: '#/components/schemas/CorrectionPosition'}

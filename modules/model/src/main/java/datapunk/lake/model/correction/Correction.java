@@ -14,13 +14,22 @@ import java.util.OptionalLong;
  */
 public sealed interface Correction {
 
-    /** What a place is called. @param radius metres up to which the name looks for a place that has none */
-    record NamePlace(int lon, int lat, String name, int radius) implements Correction {
+    /**
+     * What a place is called.
+     *
+     * @param radius metres up to which the name looks for a place that has none
+     * @param category an OpenStreetMap tag value such as {@code restaurant}, or empty
+     */
+    record NamePlace(int lon, int lat, String name, int radius, String category) implements Correction {
         /** The centre of a place may move this many metres and keep its name. */
         public static final int RADIUS = 100;
 
         public NamePlace(int lon, int lat, String name) {
             this(lon, lat, name, RADIUS);
+        }
+
+        public NamePlace(int lon, int lat, String name, int radius) {
+            this(lon, lat, name, radius, "");
         }
     }
 

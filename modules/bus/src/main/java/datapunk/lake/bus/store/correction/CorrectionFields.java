@@ -99,6 +99,13 @@ final class CorrectionFields {
         };
     }
 
+    static String readCategory(JsonObject json) {
+        if (json.getValue("category", "") instanceof String category && category.matches("[a-z0-9_]{0,50}")) {
+            return category;
+        }
+        throw malformed("category must have up to 50 lower-case letters, digits and underscores, such as fast_food.");
+    }
+
     static OptionalInt metres(JsonObject json) {
         return switch (json.getValue("metres")) {
             case null -> OptionalInt.empty();

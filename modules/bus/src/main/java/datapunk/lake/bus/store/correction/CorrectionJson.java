@@ -59,8 +59,11 @@ public final class CorrectionJson {
     /** Writes a correction. */
     public static JsonObject of(Correction correction) {
         return switch (correction) {
-            case NamePlace(int lon, int lat, String name, int radius) -> {
+            case NamePlace(int lon, int lat, String name, int radius, String category) -> {
                 JsonObject json = position("name-place", lon, lat).put("name", name);
+                if (!category.isEmpty()) {
+                    json.put("category", category);
+                }
                 yield radius == NamePlace.RADIUS ? json : json.put("radius", radius);
             }
             case MoveStay(long at, int lon, int lat, Optional<Span> within) ->
@@ -184,7 +187,12 @@ public final class CorrectionJson {
     public static Correction read(JsonObject json) {
         return switch (String.valueOf(json.getValue("kind"))) {
             case "name-place" ->
-                new NamePlace(degrees(json, "lon", 180), degrees(json, "lat", 90), name(json), radius(json));
+                new NamePlace(
+                        degrees(json, "lon", 180),
+                        degrees(json, "lat", 90),
+                        name(json),
+                        radius(json),
+                        CorrectionFields.readCategory(json));
             case "move-stay" ->
                 new MoveStay(time(json, "at"), degrees(json, "lon", 180), degrees(json, "lat", 90), within(json));
             case "retime-stay" -> {

@@ -40,7 +40,7 @@ class CorrectionJsonTest {
     @Test
     void whatIsWrittenCanBeRead() {
         List<Correction> all = List.of(
-                new NamePlace(124_921_000, -556_867_001, "Grandma", 300),
+                new NamePlace(124_921_000, -556_867_001, "Grandma", 300, "fast_food"),
                 new MoveStay(1_557_100_800_000L, 1, 2),
                 new RetimeStay(5, 4, 9, Optional.empty(), Optional.of(new Position(1, 2))),
                 new MergeStays(5, 6),
