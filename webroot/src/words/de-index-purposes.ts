@@ -135,6 +135,7 @@ export const purposes = {
   support_reading: 'Findet die Tage, zu denen eine Datei beigetragen hat, zum Rückgängigmachen.',
   tail_pkey: 'Liest zwischengespeicherte Live-Daten der Reihe nach.',
   thumbnail_pkey: 'Findet ein Vorschaubild.',
+  tile_consent_pkey: 'Findet den Kachelserver, den ein Konto für Straßennamen erlaubt.',
   timeline_pkey: 'Findet den Stand der Zeitleiste eines Kontos.',
   town_hue_pkey: 'Findet die Farbe einer Stadt.',
   watched_file_path: 'Erkennt die bekannten Dateien eines überwachten Ordners.',

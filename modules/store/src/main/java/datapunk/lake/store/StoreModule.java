@@ -24,6 +24,7 @@ import datapunk.lake.store.live.JournalWriter;
 import datapunk.lake.store.live.Tail;
 import datapunk.lake.store.live.TailVerticle;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.place.PlaceNameVerticle;
 import datapunk.lake.store.purge.PurgeVerticle;
 import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.schema.Schema;
@@ -127,6 +128,7 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new RemovalVerticle(bus, queryPool, writing)))
                 .compose(id -> deploy(new DocumentTextVerticle(bus, writing)))
+                .compose(id -> deploy(new PlaceNameVerticle(bus, queryPool, writing)))
                 .compose(id -> vertx.deployVerticle(
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))
                 .onSuccess(deployments::add)

@@ -7090,6 +7090,8 @@ components:
         id: {type: string}
         name: {type: string}
         named: {type: boolean, description: Whether the name comes from you or from a source.}
+        street: {type: string, description: 'The nearest named street within 100 m, if the street map has given one.'}
+        category: {type: string, description: 'From your `name-place` correction, such as `restaurant`.'}
         address: {type: string}
         lon: {type: number}
         lat: {type: number}

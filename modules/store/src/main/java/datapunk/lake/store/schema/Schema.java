@@ -82,7 +82,8 @@ public final class Schema {
             "V067_background_items",
             "V068_sender_names",
             "V069_document_files",
-            "V070_documents");
+            "V070_documents",
+            "V071_place_names");
 
     private Schema() {}
 

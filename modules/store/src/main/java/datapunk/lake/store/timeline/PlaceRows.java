@@ -38,7 +38,9 @@ final class PlaceRows {
 
     /** Brings all places up to date and writes only those that changed. @param names by id of the item that states it */
     void update(Life life, Map<UUID, StatedName> names, List<Correction> corrections) throws SQLException {
-        Set<VisitedPlace> now = new HashSet<>(VisitedPlace.named(VisitedPlace.of(life, names), corrections));
+        var streets = new PlaceStreets(connection, shard);
+        Set<VisitedPlace> now = new HashSet<>(VisitedPlace.named(
+                VisitedPlace.of(life, names, at -> streets.find(at).street()), corrections));
         Set<VisitedPlace> gone = new HashSet<>(read());
         Set<VisitedPlace> known = Set.copyOf(gone);
         gone.removeAll(now);
@@ -47,19 +49,21 @@ final class PlaceRows {
         delete(gone);
         var copy = new CopyWriter(
                 connection,
-                "copy place(shard_key,lon,lat,visits,minutes,t_first,t_last,name,named,address)"
+                "copy place(shard_key,lon,lat,visits,minutes,t_first,t_last,name,named,address,category,street,street_maps)"
                         + " from stdin (format binary)");
         for (VisitedPlace p : now) {
             int day = (int) Math.floorDiv(p.last(), Fix.DAY);
             shown.derived(TimelineRows.SHOWN_LIKE, day, day);
-            copy.row(10)
+            copy.row(13)
                     .int4(shard)
                     .int4(p.lon())
                     .int4(p.lat())
                     .int4(p.visits())
                     .int4(p.minutes());
             copy.instant(p.first()).instant(p.last()).text(p.name());
-            copy.bool(p.isNamed()).text(p.address());
+            copy.bool(p.isNamed()).text(p.address()).text(p.category());
+            PlaceStreets.Lookup lookup = streets.find(new Position(p.lon(), p.lat()));
+            copy.text(lookup.street()).text(lookup.maps());
         }
         copy.end();
         if (!weights.equals(readWeights())) {
@@ -92,7 +96,8 @@ final class PlaceRows {
         List<VisitedPlace> places = new ArrayList<>();
         CopyReader.read(
                 connection,
-                "select lon,lat,visits,minutes,t_first,t_last,name,named,address from place where shard_key = " + shard,
+                "select lon,lat,visits,minutes,t_first,t_last,name,named,address,category from place where shard_key = "
+                        + shard,
                 row -> places.add(new VisitedPlace(
                         row.int4(),
                         row.int4(),
@@ -102,6 +107,7 @@ final class PlaceRows {
                         row.instant(),
                         row.text(),
                         row.bool(),
+                        row.text(),
                         row.text())));
         return places;
     }

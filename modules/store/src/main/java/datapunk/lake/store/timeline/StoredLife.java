@@ -53,7 +53,7 @@ final class StoredLife {
     private static final int CONTEXT = 2;
 
     /** Whoever changes what was worked out holds the lock of this name. It is taken late, so that nobody waits long. */
-    private static final String ROWS = "timeline-rows";
+    static final String ROWS = "timeline-rows";
 
     private final Connection connection;
     private final int shard;
@@ -298,7 +298,7 @@ final class StoredLife {
         new Statements(connection, StoredLife.class).update("due", shard, delay.least.toSeconds(), delay.factor);
     }
 
-    private Life updatePlaces(List<Correction> corrections) throws SQLException {
+    Life updatePlaces(List<Correction> corrections) throws SQLException {
         Timeline whole = rows.read(TimelineRows.FIRST, TimelineRows.LAST);
         Life life = Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()));
         shown.part(TimelineScope.Part.TOTALS);

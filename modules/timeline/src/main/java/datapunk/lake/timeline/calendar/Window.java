@@ -33,11 +33,13 @@ public final class Window {
                         .toArray();
     }
 
-    long from() {
+    /** Returns the start. */
+    public long from() {
         return from;
     }
 
-    long to() {
+    /** Returns the end. */
+    public long to() {
         return to;
     }
 

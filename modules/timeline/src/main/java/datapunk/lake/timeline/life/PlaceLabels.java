@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives each place without a name a label of its own, such as "Place 2 in Neukölln, mostly Saturdays". */
+/** Labels each place without a name, such as "Weserstraße (2)" or "Place 2 in Neukölln, mostly Saturdays". */
 final class PlaceLabels {
     private static final int LEAST_VISITS = 4;
     private static final double MOSTLY = 0.6;
@@ -25,8 +25,12 @@ final class PlaceLabels {
     }
 
     /** The label of the place of these stays. Call it in order of first visit, so that new places renumber none. */
-    String next(List<Stay> stays, Optional<Role> role) {
+    String next(List<Stay> stays, Optional<Role> role, String street) {
         Stay first = stays.getFirst();
+        if (role.isEmpty() && !street.isEmpty()) {
+            int number = used.merge(street + "\n" + TownName.of(localities.of(first)), 1, Integer::sum);
+            return number == 1 ? street : street + " (" + number + ")";
+        }
         String kind = role.map(r -> r == Role.HOME ? "Home" : "Work").orElse("Place");
         String area = localities.area(first.lon(), first.lat());
         String where = area.isEmpty() ? " at sea" : " in " + area;

@@ -28,6 +28,7 @@ import java.util.function.Supplier;
  * @param name what sources mostly call it, or what is known of it, such as "Place in Vanløse, mostly Saturdays"
  * @param isNamed whether the name is a source's or the person's own
  * @param address as a source states it, or empty
+ * @param category as the user has chosen it, or empty
  */
 public record VisitedPlace(
         int lon,
@@ -38,14 +39,20 @@ public record VisitedPlace(
         long last,
         String name,
         boolean isNamed,
-        String address) {
+        String address,
+        String category) {
     private static final int LEAST_DAYS_AT_HOME = 30;
 
     /** What a source calls a place. @param address empty if it does not say */
     public record StatedName(String name, String address) {}
 
-    /** All places of a life. @param names by id of the item that states it */
-    public static List<VisitedPlace> of(Life life, Map<UUID, StatedName> names) {
+    /**
+     * All places of a life.
+     *
+     * @param names by id of the item that states it
+     * @param streets gives the street of a place, or an empty text
+     */
+    public static List<VisitedPlace> of(Life life, Map<UUID, StatedName> names, Function<Position, String> streets) {
         Map<Position, List<Stay>> places = new LinkedHashMap<>();
         for (Stay stay : life.stays()) {
             places.computeIfAbsent(new Position(stay.lon(), stay.lat()), p -> new ArrayList<>())
@@ -54,8 +61,11 @@ public record VisitedPlace(
         Map<Position, Role> roles = roles(life);
         List<VisitedPlace> found = new ArrayList<>();
         var labels = new PlaceLabels(life.localities());
-        places.forEach((position, stays) -> found.add(
-                place(position, stays, () -> labels.next(stays, Optional.ofNullable(roles.get(position))), names)));
+        places.forEach((position, stays) -> found.add(place(
+                position,
+                stays,
+                () -> labels.next(stays, Optional.ofNullable(roles.get(position)), streets.apply(position)),
+                names)));
         return found;
     }
 
@@ -64,17 +74,17 @@ public record VisitedPlace(
      * nearest one within its radius that the user has not named.
      */
     public static List<VisitedPlace> named(List<VisitedPlace> places, List<Correction> corrections) {
-        Map<VisitedPlace, String> names = new HashMap<>();
+        Map<VisitedPlace, NamePlace> names = new HashMap<>();
         List<NamePlace> unplaced = new ArrayList<>();
         for (Correction correction : corrections) {
             if (correction instanceof NamePlace name) {
                 nearest(places, name, NamePlace.RADIUS)
-                        .ifPresentOrElse(p -> names.put(p, name.name()), () -> unplaced.add(name));
+                        .ifPresentOrElse(p -> names.put(p, name), () -> unplaced.add(name));
             }
         }
         List<VisitedPlace> free =
                 places.stream().filter(p -> !names.containsKey(p)).toList();
-        unplaced.forEach(name -> nearest(free, name, name.radius()).ifPresent(p -> names.put(p, name.name())));
+        unplaced.forEach(name -> nearest(free, name, name.radius()).ifPresent(p -> names.put(p, name)));
         return places.stream()
                 .map(p -> Optional.ofNullable(names.get(p)).map(p::named).orElse(p))
                 .toList();
@@ -90,8 +100,8 @@ public record VisitedPlace(
         return Metres.between(lon, lat, toLon, toLat, Math.cos(Math.toRadians(lat / 1e7)));
     }
 
-    private VisitedPlace named(String newName) {
-        return new VisitedPlace(lon, lat, visits, minutes, first, last, newName, true, address);
+    private VisitedPlace named(NamePlace edit) {
+        return new VisitedPlace(lon, lat, visits, minutes, first, last, edit.name(), true, address, edit.category());
     }
 
     private static Map<Position, Role> roles(Life life) {
@@ -122,7 +132,8 @@ public record VisitedPlace(
                 stays.getLast().end(),
                 name.orElseGet(label),
                 name.isPresent(),
-                most(stated, StatedName::address).orElse(""));
+                most(stated, StatedName::address).orElse(""),
+                "");
     }
 
     /** The text that most of them have, of equals the first in the alphabet; none if all are empty. */

@@ -139,7 +139,7 @@ class LifeTest {
                 .go(TravelMode.WALK, "2019-05-06T08:30:00Z", 300)
                 .life();
         assertEquals(Map.of(TravelMode.WALK, 9L), Year.of(life).getFirst().minutes());
-        assertEquals(21, VisitedPlace.of(life, Map.of()).getFirst().minutes());
+        assertEquals(21, VisitedPlace.of(life, Map.of(), _ -> "").getFirst().minutes());
     }
 
     @Test
@@ -393,7 +393,7 @@ class LifeTest {
         stay(ODENSE, "2025-12-06T11:00:00Z");
         assertEquals(
                 List.of("Place in Neukölln", "Place in Kreuzberg", "Place 2 in Neukölln", "Place in Odense"),
-                VisitedPlace.of(life(), Map.of()).stream()
+                VisitedPlace.of(life(), Map.of(), _ -> "").stream()
                         .map(VisitedPlace::name)
                         .toList());
     }

@@ -13,7 +13,7 @@ class PlaceNamesTest {
     private static final int METRE = 90;
 
     private static String name(Correction... corrections) {
-        var place = new VisitedPlace(0, 0, 1, 60, 0, 3_600_000, "Place", false, "");
+        var place = new VisitedPlace(0, 0, 1, 60, 0, 3_600_000, "Place", false, "", "");
         return VisitedPlace.named(List.of(place), List.of(corrections))
                 .getFirst()
                 .name();

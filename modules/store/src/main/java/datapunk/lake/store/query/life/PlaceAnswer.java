@@ -13,9 +13,14 @@ public final class PlaceAnswer {
 
     /** The place; fault {@code place-unknown} if there is none with this id. */
     public static Answer of(LakeSnapshot snapshot, Question.PlaceVisits question) {
+        return answer(snapshot, find(snapshot, question.id()));
+    }
+
+    /** Returns the row of a place, which begins with its longitude and latitude; fault {@code place-unknown}. */
+    public static Row find(LakeSnapshot snapshot, String id) {
         for (Row place : snapshot.rows("places")) {
-            if (PlacesAnswer.id(place).equals(question.id())) {
-                return answer(snapshot, place);
+            if (PlacesAnswer.id(place).equals(id)) {
+                return place;
             }
         }
         throw Fault.missing("place-unknown", "Place not found. List places with GET /api/places.")

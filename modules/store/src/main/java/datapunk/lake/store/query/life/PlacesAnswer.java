@@ -24,6 +24,9 @@ final class PlacesAnswer {
     private static final int NAMED = 7;
     private static final int ADDRESS = 8;
 
+    /** The columns from {@link #ADDRESS} on. */
+    private static final List<String> OPTIONAL_FIELDS = List.of("address", "street", "category");
+
     /** More names at once are a burden. */
     private static final int MOST_UNNAMED = 10;
 
@@ -54,8 +57,10 @@ final class PlacesAnswer {
         out.writeStringField("id", id(row));
         out.writeStringField("name", row.getString(NAME));
         out.writeBooleanField("named", row.getBoolean(NAMED));
-        if (!row.getString(ADDRESS).isEmpty()) {
-            out.writeStringField("address", row.getString(ADDRESS));
+        for (int i = 0; i < OPTIONAL_FIELDS.size(); i++) {
+            if (!row.getString(ADDRESS + i).isEmpty()) {
+                out.writeStringField(OPTIONAL_FIELDS.get(i), row.getString(ADDRESS + i));
+            }
         }
         LifeJson.position(out, row.getInteger(LON), row.getInteger(LAT));
         towns.write(out, row.getInteger(LON), row.getInteger(LAT));

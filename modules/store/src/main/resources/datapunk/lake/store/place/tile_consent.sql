@@ -1,0 +1,1 @@
+select host from tile_consent where shard_key = $1
