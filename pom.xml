@@ -60,6 +60,8 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- Keep this at the version that Pub/Sub needs. -->
+    <protobuf.version>4.33.6</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <zxing.version>3.5.4</zxing.version>
     <commons-compress.version>1.28.0</commons-compress.version>

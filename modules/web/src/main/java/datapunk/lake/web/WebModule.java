@@ -35,6 +35,7 @@ public final class WebModule implements LakeModule {
     private volatile Runnable unfollowShards = () -> {};
     private volatile Optional<String> webhooks = Optional.empty();
     private volatile Optional<String> deletions = Optional.empty();
+    private volatile Optional<String> streetLabels = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
     private volatile Optional<String> deployment = Optional.empty();
 
@@ -81,6 +82,9 @@ public final class WebModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(webRoutes.deletions())
                         .onSuccess(started -> deletions = Optional.of(started))
                         .map(id))
+                .compose(id -> vertx.deployVerticle(webRoutes.streetLabels())
+                        .onSuccess(started -> streetLabels = Optional.of(started))
+                        .map(id))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
                     unsubscribe = bus.subscribe(
@@ -121,7 +125,7 @@ public final class WebModule implements LakeModule {
         vertx.cancelTimer(cleaning);
         unsubscribe.run();
         unfollowShards.run();
-        return Future.join(Stream.of(deployment, webhooks, deletions)
+        return Future.join(Stream.of(deployment, webhooks, deletions, streetLabels)
                 .flatMap(Optional::stream)
                 .map(vertx::undeploy)
                 .toList());

@@ -79,7 +79,9 @@ import datapunk.lake.web.share.ShareRoutes;
 import datapunk.lake.web.share.ShareViews;
 import datapunk.lake.web.share.VisitorRoutes;
 import datapunk.lake.web.share.ZoneRoutes;
+import datapunk.lake.web.streets.PlaceNameRoutes;
 import datapunk.lake.web.streets.SharedMapRoutes;
+import datapunk.lake.web.streets.StreetLabelVerticle;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -109,6 +111,7 @@ final class WebRoutes {
     private final Uploads uploads;
     private final ConnectionGuard connections;
     private final TileServerRoutes tileServer;
+    private final PlaceNameRoutes placeNames;
     private final McpEndpoint mcp;
     private final DeletionVerticle deletions;
     private final KnownShards shards;
@@ -132,6 +135,7 @@ final class WebRoutes {
         this.uploads = uploads;
         this.connections = connections;
         this.tileServer = new TileServerRoutes(vertx, config.maps(), WebConfig.OWNER, TILE_PATIENCE);
+        this.placeNames = new PlaceNameRoutes(vertx, bus, config.maps(), TILE_PATIENCE);
         this.deletions = new DeletionVerticle(bus, uploads::filesOf);
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
@@ -149,6 +153,11 @@ final class WebRoutes {
     /** The verticle that completes the deletions which the routes begin. */
     DeletionVerticle deletions() {
         return deletions;
+    }
+
+    /** The verticle that looks up the streets of places. */
+    StreetLabelVerticle streetLabels() {
+        return placeNames.labels();
     }
 
     /** The shards, which must be known before the first request. */
@@ -293,6 +302,7 @@ final class WebRoutes {
         new ZoneRoutes(bus).add(router);
         new ShareRoutes(bus, sharedViews, hasher, () -> phoneAddress.get()).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
+        placeNames.add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);

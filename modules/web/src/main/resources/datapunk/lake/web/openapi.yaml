@@ -2093,6 +2093,63 @@ paths:
               schema: {$ref: '#/components/schemas/PlaceVisits'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/places/{id}/suggestions:
+    get:
+      tags: [life]
+      operationId: suggestNames
+      x-access: member
+      summary: Suggest names for a place, from the calendar and the street map.
+      description: |
+        If no map file covers the place, the tiles around it are requested from the tile server. Save a suggestion
+        with a `name-place` correction. Fails with `place-unknown` (404).
+      parameters:
+        - {name: id, in: path, required: true, description: An ID from `/api/places`., schema: {type: string}}
+      responses:
+        '200':
+          description: The suggestions.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NameSuggestions'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/street-labels:
+    get:
+      tags: [life]
+      operationId: streetLabels
+      x-access: member
+      summary: Get the progress of labelling unnamed places by their street.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StreetLabels'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [life]
+      operationId: allowStreetLookups
+      x-access: member
+      summary: Allow or stop looking up your places on the tile server.
+      description: |
+        The server learns the area of each unnamed place that no map file covers, to about 2 km. The consent applies
+        only to this host. Labels that were found are kept. Any request also retries failed lookups. Fails with
+        `tile-server-wrong`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [tileServer]
+              additionalProperties: false
+              properties:
+                tileServer: {type: string, description: 'The host from the status, or an empty string to stop.'}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StreetLabels'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/unnamed:
     get:
       tags: [life]
@@ -7103,6 +7160,42 @@ components:
         minutes: {type: integer}
         first: {type: string, format: date-time}
         last: {type: string, format: date-time}
+    StreetLabels:
+      type: object
+      required: [unnamed, labelled, pending, hasFiles, tileServer, allowed, problem]
+      properties:
+        unnamed: {type: integer, description: The number of places without a name.}
+        labelled: {type: integer, description: How many of them have a street.}
+        pending: {type: integer, description: How many are still to be looked up.}
+        hasFiles: {type: boolean, description: Whether a map file with zoom 14 or higher is installed.}
+        tileServer: {type: [string, 'null'], description: 'The host of the tile server, if it has vector tiles.'}
+        allowed: {type: boolean, description: Whether you have allowed lookups on it.}
+        problem: {type: [string, 'null'], description: Why the last lookup failed.}
+    NameSuggestions:
+      type: object
+      required: [appointments, venues, hasMap, problem]
+      properties:
+        appointments:
+          type: array
+          description: Up to three locations of appointments during the latest 100 visits, the most frequent first.
+          items:
+            type: object
+            required: [name, visits]
+            properties:
+              name: {type: string}
+              visits: {type: integer}
+        venues:
+          type: array
+          description: Up to ten venues within 250 m, the nearest first.
+          items:
+            type: object
+            required: [name, category, metres]
+            properties:
+              name: {type: string}
+              category: {type: string, description: 'An OpenStreetMap tag value, or empty.'}
+              metres: {type: integer}
+        hasMap: {type: boolean, description: Whether a street map covers the place.}
+        problem: {type: [string, 'null'], description: Why the map could not be read.}
     PlaceVisits:
       type: object
       examples:

@@ -196,6 +196,7 @@ final class ReadCases {
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
+                impersonal("GET /api/street-labels", 200, "It has only counts."),
                 impersonal("GET /api/documents/status", 200, "No work is left, and no member has a scan."),
                 impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),
                 impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),

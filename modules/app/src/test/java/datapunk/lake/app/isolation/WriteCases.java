@@ -102,6 +102,7 @@ final class WriteCases {
         add(BY_ID, "DELETE /api/oidc/identities/{identity}", "", "oidc_identity");
         add(BY_ID, "DELETE /api/keys/{key}", "", "api_key");
         add(OWN, "PUT /api/search/settings", "{'meaning':false}", "embedding_state");
+        add(OWN, "PUT /api/street-labels", "{'tileServer':''}", "tile_consent");
         add(OWN, "PUT /api/documents/ocr", "{'enabled':false}", "ocr_setting");
         // Members may not post to this machine, and a test must not name another one.
         add(ADMINISTRATOR, "POST /api/webhooks", "{'url':'{receiver}','type':['import']}", "webhook");

@@ -1,9 +1,12 @@
 package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.store.Area;
+import datapunk.lake.geo.ZOrder;
 import datapunk.lake.web.request.Params;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A tile of Web Mercator: its zoom, its column from the west and its row from the north. */
 record TileAddress(int z, int x, int y) {
@@ -14,6 +17,30 @@ record TileAddress(int z, int x, int y) {
         var params = new Params(MultiMap.caseInsensitiveMultiMap().addAll(ctx.pathParams()));
         int z = params.integer("z", 0, 0, MAX_ZOOM);
         return new TileAddress(z, params.integer("x", 0, 0, (1 << z) - 1), params.integer("y", 0, 0, (1 << z) - 1));
+    }
+
+    /** Returns the tile that contains a position in degrees. */
+    static TileAddress locate(int z, double lon, double lat) {
+        var level = new TileAddress(z, 0, 0);
+        return new TileAddress(z, level.column(lon), level.row(lat));
+    }
+
+    /** Lists the tiles within a distance of a position in degrees. */
+    static List<TileAddress> listAround(int z, double lon, double lat, int metres) {
+        if (Math.abs(lat) > ZOrder.MAX_LATITUDE) {
+            return List.of();
+        }
+        double north = metres / MapFeature.METRES_PER_DEGREE;
+        double east = north / Math.cos(Math.toRadians(lat));
+        TileAddress first = locate(z, Math.IEEEremainder(lon - east, 360), lat + north);
+        TileAddress last = locate(z, Math.IEEEremainder(lon + east, 360), lat - north);
+        List<TileAddress> tiles = new ArrayList<>();
+        for (int i = 0; i <= Math.floorMod(last.x - first.x, 1 << z); i++) {
+            for (int y = first.y; y <= last.y; y++) {
+                tiles.add(new TileAddress(z, (first.x + i) % (1 << z), y));
+            }
+        }
+        return tiles;
     }
 
     /** Whether this tile intersects a box, or is at most {@code margin} tiles from one that does. */
