@@ -35,7 +35,9 @@ public final class PlaceTools {
             are more.""",
             NEEDS,
             new InputSchema()
-                    .text("query", "Words that must all occur in the name, address, town or country (in English).")
+                    .text(
+                            "query",
+                            "Words that must all occur in the name, category, address, town or country (in English).")
                     .paging(PAGING),
             PlaceTools::places);
 
@@ -81,7 +83,7 @@ public final class PlaceTools {
 
     private static JsonObject place(JsonObject place) {
         return JsonObject.of("place_id", place.getString("id"))
-                .mergeIn(Results.pick(place, "name", "address", "town", "country", "lat", "lon"));
+                .mergeIn(Results.pick(place, "name", "category", "address", "street", "town", "country", "lat", "lon"));
     }
 
     private static JsonObject visits(LakeView view, Arguments arguments) {
@@ -146,7 +148,7 @@ public final class PlaceTools {
     }
 
     private static boolean matches(JsonObject place, List<String> words) {
-        String text = fold(Stream.of("name", "address", "town", "country")
+        String text = fold(Stream.of("name", "category", "address", "street", "town", "country")
                 .map(field -> place.getString(field, ""))
                 .collect(Collectors.joining(" ")));
         return words.stream().allMatch(text::contains);

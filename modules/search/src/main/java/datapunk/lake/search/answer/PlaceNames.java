@@ -5,6 +5,7 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.search.index.AreaNames;
 import datapunk.lake.search.index.DerivedRecords.Derived;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.PlaceCategories;
 import datapunk.lake.search.index.PlaceDirectory;
 import datapunk.lake.search.question.Vocabulary;
 import datapunk.lake.search.subject.CallerData;
@@ -14,6 +15,8 @@ import datapunk.lake.search.text.Tokens;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,7 +112,7 @@ final class PlaceNames {
                 text.substring(comma));
     }
 
-    /** The first rule that finds anything decides: an area, a whole name, part of a name, and then a synonym. */
+    /** The first rule that finds anything decides: an area, a category, a whole name, part of a name, and then a synonym. */
     private List<PlaceMatch> find(String name, Predicate<Locality> within, String suffix) throws IOException {
         if (!areas.containsKey(name)) {
             addPhotoArea(name);
@@ -123,6 +126,7 @@ final class PlaceNames {
         return Stream.<Supplier<List<PlaceMatch>>>of(
                         () -> synonyms.contains("home") && suffix.isEmpty() ? matchHomes(synonyms) : List.of(),
                         () -> matchAreas(name, within, true),
+                        () -> matchCategory(name, within, suffix),
                         () -> selectPlaces(Stream.of(name), within, suffix, true),
                         () -> COUNTRIES.containsKey(name) && suffix.isEmpty()
                                 ? List.of(matchCountry(COUNTRIES.get(name)))
@@ -141,8 +145,37 @@ final class PlaceNames {
                 .orElse(List.of());
     }
 
+    /** "The gym" is every place of that category, and every place with that word in its name. */
+    private List<PlaceMatch> matchCategory(String word, Predicate<Locality> within, String suffix) {
+        List<Derived> found = places.values().stream()
+                .flatMap(List::stream)
+                .filter(place -> PlaceCategories.listWords(place.category()).contains(word))
+                .filter(place -> within.test(locate(place).locality()))
+                .toList();
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        PlaceMatch all = matchPlaces(
+                Stream.concat(
+                                found.stream(),
+                                listContaining(List.of(word))
+                                        .flatMap(name -> places.getOrDefault(name, List.of()).stream()))
+                        .map(PlaceNames::locate)
+                        .filter(site -> within.test(site.locality()))
+                        .toList(),
+                suffix,
+                true);
+        return List.of(all.id().isEmpty() ? new PlaceMatch(word + suffix, "", "", true, all.condition()) : all);
+    }
+
+    /** A place that is labelled "Church Street" is no church. */
     private Stream<String> listContaining(List<String> parts) {
-        return parts.stream().flatMap(part -> places.keySet().stream().filter(place -> hasWords(place, part)));
+        return parts.stream()
+                .flatMap(part -> places.entrySet().stream()
+                        .filter(named -> hasWords(named.getKey(), part)
+                                && named.getValue().stream()
+                                        .anyMatch(place -> place.streetLabel().isEmpty()))
+                        .map(Map.Entry::getKey));
     }
 
     /** The label of an unnamed place is no name: one such place is not the whole district. */
@@ -168,7 +201,9 @@ final class PlaceNames {
 
     private static PlaceMatch matchPlaces(List<Site> sites, String suffix, boolean isExact) {
         Set<String> ids = sites.stream().map(Site::placeId).collect(Collectors.toSet());
-        Site first = sites.getFirst();
+        // The shortest name has no number, so it stands for all places in a street.
+        Site first = Collections.min(
+                sites, Comparator.comparingInt(site -> site.name().length()));
         return new PlaceMatch(
                 first.name() + (ids.size() == 1 ? "" : suffix),
                 ids.size() == 1 ? first.placeId() : "",

@@ -20,6 +20,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -37,11 +38,22 @@ public final class DerivedRecords {
      *
      * @param stops the gazetteer cells of a trip's towns
      * @param days how many days a trip has, or 0
+     * @param streetLabel the street of a place that is labelled by it, or empty
+     * @param category the category of a place, or empty
      */
-    public record Derived(FeedItem item, String placeId, int lon, int lat, List<Long> stops, int days) {
+    public record Derived(
+            FeedItem item,
+            String placeId,
+            int lon,
+            int lat,
+            List<Long> stops,
+            int days,
+            String streetLabel,
+            String category) {
         /** The record as it is indexed. Labels such as "Place 2 in Kyoto" must not all match the word "place". */
         FeedItem indexed() {
             Texts texts = item.texts();
+            List<String> words = PlaceCategories.listWords(category);
             String title = texts.title().replaceFirst("^Place( \\d+)? (?=in |at )", "");
             return new FeedItem(
                     item.key(),
@@ -51,8 +63,9 @@ public final class DerivedRecords {
                     item.wallClock(),
                     Texts.of(title, texts.body()),
                     List.of(),
-                    item.labels(),
-                    item.tags(),
+                    item.labels() + " " + String.join(", ", words),
+                    new FeedItem.Tags(
+                            words.stream().map(PlaceCategories::toLabel).toList(), false, false, Map.of()),
                     item.cell(),
                     item.userCell(),
                     false);
@@ -92,17 +105,24 @@ public final class DerivedRecords {
     private static Derived place(JsonObject place) {
         String id = place.getString("id");
         String country = place.getString("country_code");
-        String body =
-                join(Stream.of(place.getString("address", ""), place.getString("town"), place.getString("country")));
+        String street = place.getString("street", "");
+        String category = place.getString("category", "");
+        boolean isLabelled =
+                !place.getBoolean("named", true) && place.getString("name").startsWith(street);
+        String address = place.getString("address", isLabelled ? "" : street);
+        String body = join(
+                Stream.of(category.replace('_', ' '), address, place.getString("town"), place.getString("country")));
         // The last visit may end at midnight, when its day is over.
         long time = Instant.parse(place.getString("last")).toEpochMilli() - 1;
-        return derived(
+        Derived whole = derived(
                 key("place " + place.getDouble("lon") + " " + place.getDouble("lat"), time),
                 ObservationKind.PLACE,
                 Texts.of(place.getString("name"), body),
                 join(Stream.concat(germanName(country, place.getString("town")), countryNames(country))),
                 place,
                 id);
+        return new Derived(
+                whole.item(), id, whole.lon(), whole.lat(), List.of(), 0, isLabelled ? street : "", category);
     }
 
     private static Derived note(JsonObject note) {
@@ -141,7 +161,7 @@ public final class DerivedRecords {
                 .map(town -> cell(coordinate(town, "lon"), coordinate(town, "lat")))
                 .toList();
         int days = (int) ((midnight(trip.getString("to")) - midnight(trip.getString("from"))) / Fix.DAY) + 1;
-        return new Derived(whole.item(), "", whole.lon(), whole.lat(), cells, days);
+        return new Derived(whole.item(), "", whole.lon(), whole.lat(), cells, days, "", "");
     }
 
     /** The German name of a town, if it has one of its own. */
@@ -171,7 +191,7 @@ public final class DerivedRecords {
                 cell,
                 cell,
                 false);
-        return new Derived(item, placeId, lon, lat, List.of(), 0);
+        return new Derived(item, placeId, lon, lat, List.of(), 0, "", "");
     }
 
     /** The gazetteer cell of a position in 1e-7 degrees. */

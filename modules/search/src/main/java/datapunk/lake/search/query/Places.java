@@ -121,7 +121,9 @@ final class Places {
     }
 
     private static boolean isNamed(Derived place, String wanted) {
-        return Tokens.normalise(place.item().texts().title()).equals(wanted);
+        return Tokens.normalise(place.item().texts().title()).equals(wanted)
+                || (!place.streetLabel().isEmpty()
+                        && Tokens.normalise(place.streetLabel()).equals(wanted));
     }
 
     private long[] visits(Predicate<Presence> isThere, long maxGap) {

@@ -2,6 +2,7 @@ package datapunk.lake.search.query;
 
 import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.PlaceCategories;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.syntax.Part;
 import datapunk.lake.search.text.Highlighter;
@@ -43,6 +44,9 @@ final class WordQuery {
 
     /** The photos of a town come after the records that name it. */
     private static final float AREA_SCORE = 2 * PREFIX_SCORE;
+
+    /** The places of a category come before the records that mention it. */
+    private static final float CATEGORY_SCORE = 100;
 
     private static final float EXACT_BOOST = 0.5f;
     private static final float OTHER_SUGGESTION_BOOST = 0.3f;
@@ -90,6 +94,8 @@ final class WordQuery {
         List<Word> telling = words.stream().filter(word -> !isStopWord(word)).toList();
         if (showsPlaces && telling.size() <= SHORT_QUERY_WORDS) {
             addAreas(words);
+            var category = new TermQuery(new Term(Documents.LABELS, PlaceCategories.toLabel(query.meaning())));
+            optional.add(new BoostQuery(new ConstantScoreQuery(category), CATEGORY_SCORE));
         }
         for (Word word : telling.isEmpty() ? words : telling) {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
