@@ -32,6 +32,21 @@ public record EditClient(LakeClient lake) {
         return lake.send("GET", "/api/viewing-profiles", null);
     }
 
+    /** Lists the names that are suggested for a place. */
+    public JsonObject suggestNames(String place) {
+        return lake.send("GET", "/api/places/" + LakeClient.encoded(place) + "/suggestions", null);
+    }
+
+    /** Reads the progress of street labels. */
+    public JsonObject readStreetLabels() {
+        return lake.send("GET", "/api/street-labels", null);
+    }
+
+    /** Allows lookups on the tile server with this host, or on none if it is empty. */
+    public JsonObject allowStreetLookups(String host) {
+        return lake.send("PUT", "/api/street-labels", JsonObject.of("tileServer", host));
+    }
+
     /** Undoes a correction. */
     public void undo(String id) {
         lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id), null);

@@ -23,7 +23,14 @@ import picocli.CommandLine.Parameters;
         description =
                 "Correct the timeline: add a stay or move, exclude points, write notes, turn off modes, or correct a photo.",
         synopsisSubcommandLabel = "[COMMAND]",
-        subcommands = {NoteCommand.class, ModesCommand.class, ProfilesCommand.class, PhotoEditCommand.class})
+        subcommands = {
+            NoteCommand.class,
+            ModesCommand.class,
+            ProfilesCommand.class,
+            PhotoEditCommand.class,
+            PlaceNameCommand.class,
+            StreetLabelsCommand.class
+        })
 public final class EditCommand implements Runnable {
     private static final String END_DATE = "The date of TO, if it is later than DATE.";
     private static final int MOST_POINTS = 10_000;
