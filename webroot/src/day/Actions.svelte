@@ -11,6 +11,7 @@
   import Trash from '@lucide/svelte/icons/trash'
   import Undo2 from '@lucide/svelte/icons/undo-2'
   import { untrack } from 'svelte'
+  import NameSuggestions from '../places/NameSuggestions.svelte'
   import { corrections, type MadeCorrection } from '../api/settings'
   import type { Correction, Move } from '../api/types'
   import { clock, count, distanceText, spanText } from '../words/format'
@@ -167,11 +168,12 @@
         </div>
       {:else if form === 'rename' && stay}
         <h2>{w.fix.rename}</h2>
-        <form onsubmit={(e) => { e.preventDefault(); if (name.trim()) void send({ kind: 'name-place', lon: stay.lon, lat: stay.lat, name: name.trim() }, w.place.renamed(name.trim())) }}>
+        <form onsubmit={(e) => { e.preventDefault(); if (name.trim()) void send({ kind: 'name-place', lon: stay.lon, lat: stay.lat, name: name.trim(), category: known?.category ?? '' }, w.place.renamed(name.trim())) }}>
           <input class="name" bind:value={name} maxlength="200" aria-label={w.places.nameLabel} />
           <p class="dim">{w.fix.allVisits(known?.visits ?? 1)}</p>
           <div class="actions"><button class="button primary" disabled={busy || !name.trim()} data-testid="do">{w.save}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
         </form>
+        <NameSuggestions place={{ id: stay.place.id, lon: stay.lon, lat: stay.lat }} onsaved={onclose} />
       {:else if form === 'place' && stay}
         <h2>{w.fix.where}</h2>
         <p class="dim">{w.fix.whereText}</p>

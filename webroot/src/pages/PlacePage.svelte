@@ -15,7 +15,9 @@
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
   import Highlights from '../photos/Highlights.svelte'
+  import { formatCategory, listCategories } from '../places/categories'
   import { placeDiscs } from '../places/discs'
+  import NameSuggestions from '../places/NameSuggestions.svelte'
   import PlaceSummary from '../places/PlaceSummary.svelte'
   import HidePlaceButton from '../sharing/HidePlaceButton.svelte'
   import { correct } from '../state/corrections.svelte'
@@ -36,6 +38,7 @@
   let height = $state(0)
   let map = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
+  let category = $state('')
   let renaming = $state<string | undefined>()
 
   $effect(() => void places.load())
@@ -55,6 +58,8 @@
   })
 
   const place = $derived(shown?.place)
+  const street = $derived(place?.street && !place.name.startsWith(place.street) ? place.street : '')
+  const details = $derived([formatCategory(place?.category ?? ''), place?.address ?? street].filter(Boolean).join(' · '))
   const visits = $derived(shown?.visits ?? [])
   const zone = $derived(shown?.zone ?? 'UTC')
   const years = $derived(byYear(visits, zone, lake.life ? yearOf(lake.life.last) : undefined))
@@ -64,7 +69,7 @@
   async function rename(e: SubmitEvent) {
     e.preventDefault()
     const name = renaming?.trim()
-    if (place && name && name !== place.name) await correct([{ kind: 'name-place', lon: place.lon, lat: place.lat, name }], w.place.renamed(name))
+    if (place && name && (name !== place.name || category !== (place.category ?? ''))) await correct([{ kind: 'name-place', lon: place.lon, lat: place.lat, name, category }], w.place.renamed(name))
     renaming = undefined
   }
 
@@ -104,7 +109,7 @@
     <Sheet label={place.name}>
       <p class="above">
         <a class="town" href={href('places', `${place.country_code}.${place.town}`)}><i class="dot" style:--c="var(--town{place.hue})"></i>{w.place.in(place.town)}</a>
-        {#if renaming === undefined}<button class="link" onclick={() => (renaming = place.name)}>{w.place.rename}</button>{/if}
+        {#if renaming === undefined}<button class="link" onclick={() => { renaming = place.name; category = place.category ?? '' }}>{w.place.rename}</button>{/if}
       </p>
       {#if renaming === undefined}
         <h1>{place.name}</h1>
@@ -112,11 +117,16 @@
         <form onsubmit={rename}>
           <!-- svelte-ignore a11y_autofocus -->
           <input bind:value={renaming} maxlength="200" aria-label={w.places.nameLabel} autofocus onfocus={(e) => focus(e.currentTarget)} onkeydown={(e) => e.key === 'Escape' && (renaming = undefined)} data-testid="rename" />
+          <select class="input" bind:value={category} aria-label={w.placeNames.category}>
+            <option value="">{w.placeNames.noCategory}</option>
+            {#each listCategories(place.category) as value (value)}<option {value}>{formatCategory(value)}</option>{/each}
+          </select>
           <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => (renaming = undefined)}>{w.cancel}</button></div>
+          <NameSuggestions {place} onsaved={() => (renaming = undefined)} />
         </form>
       {/if}
       <p class="lead">{#if shown}<PlaceSummary {shown} />{/if}</p>
-      {#if place.address}<p class="dim">{place.address}</p>{/if}
+      {#if details}<p class="dim">{details}</p>{/if}
       <p class="areas"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button><HidePlaceButton {place} /></p>
       <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
       <Highlights filter={{ place: place.id }} columns={4} rows={2} />
@@ -164,6 +174,10 @@
     background: none;
     font: 640 var(--t32);
     letter-spacing: -0.028em;
+  }
+
+  select {
+    margin-top: var(--s12);
   }
 
   .areas {

@@ -13,6 +13,7 @@
   import SortBy from '../parts/SortBy.svelte'
   import Town from '../parts/Town.svelte'
   import { placeDiscs } from '../places/discs'
+  import StreetLabels from '../places/StreetLabels.svelte'
   import Unnamed from '../places/Unnamed.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -72,6 +73,7 @@
     {#if town}
       <p><a class="link" href={href('countries')}>{w.pages.countries}</a></p>
       <Unnamed onpoint={showOnMap} />
+      <StreetLabels isOffer />
       <h2><Town name={town.name} hue={town.hue} /></h2>
       <ol class="rows">
         {#each listed as p, i (p.id)}

@@ -5,11 +5,13 @@
   import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
+  import NameSuggestions from './NameSuggestions.svelte'
 
   /** Places that nobody has named, so that one can name them in one go. `onpoint`: the place that is being named. */
   let { onpoint }: { onpoint: (place: Place) => void } = $props()
 
   let unnamed = $state.raw<Place[]>([])
+  let current = $state('')
   let isOpen = $state(false)
   let names = $state<Record<string, string>>({})
 
@@ -31,7 +33,8 @@
     {#if isOpen}
       <form onsubmit={save}>
         {#each unnamed as p (p.id)}
-          <label><span>{p.name} <span class="dim">{w.places.visits(p.visits)}</span></span><input class="input" bind:value={names[p.id]} maxlength="200" aria-label={w.places.nameLabel} onfocus={() => onpoint(p)} /></label>
+          <label><span>{p.name} <span class="dim">{p.street ? `${p.town}, ` : ''}{w.places.visits(p.visits)}</span></span><input class="input" bind:value={names[p.id]} maxlength="200" aria-label={w.places.nameLabel} onfocus={() => { current = p.id; onpoint(p) }} /></label>
+          {#if current === p.id}<NameSuggestions place={p} onsaved={() => (current = '')} />{/if}
         {/each}
         <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => (isOpen = false)}>{w.cancel}</button></div>
       </form>

@@ -3,6 +3,7 @@
   import { errorText } from '../api/http'
   import { deleteMap, forgetTileServer, setTileServer } from '../api/maps'
   import { bytes } from '../words/format'
+  import StreetLabels from '../places/StreetLabels.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { streets } from '../state/streets.svelte'
@@ -80,6 +81,7 @@
       </details>
       <p class="wrong" role="alert">{problem}</p>
     {/if}
+    <StreetLabels />
   </div>
 </Section>
 

@@ -29,6 +29,7 @@ interface SchemaFeatures {
   waterName: Features
   waterwayName: Features
   parkName: Features
+  venue: Features
   placeName: Features
   /** Where an older version of the schema has things in layers of their own. */
   older?: Record<'waterway' | 'waterwayName' | 'waterName' | 'runway' | 'rail', Features>
@@ -67,6 +68,12 @@ const OPENMAPTILES_RANK: Expression = [
 const isUnderground: Expression = ['==', get('brunnel'), 'tunnel']
 const cars = (rank: Expression): Expression => ['>', rank, 0]
 
+const PROTOMAPS_PARKS = ['park', 'garden', 'zoo', 'cemetery', 'forest', 'beach']
+const OPENMAPTILES_PARKS = ['park', 'zoo', 'cemetery']
+const STREET_FURNITURE = ['entrance', 'subway_entrance', 'gate', 'bus', 'bus_stop', 'bicycle_rental', 'drinking_water', 'information']
+/** Parks have labels of their own. */
+const isVenue = (kind: Expression, parks: string[]): Expression => all(['has', 'name'], not(within(kind, [...parks, ...STREET_FURNITURE])))
+
 export const SCHEMAS: Record<Schema, SchemaFeatures> = {
   protomaps: {
     grounds: [
@@ -95,7 +102,8 @@ export const SCHEMAS: Record<Schema, SchemaFeatures> = {
     streetName: { layer: 'roads', filter: all(cars(PROTOMAPS_RANK), ['has', 'name']), rank: PROTOMAPS_RANK },
     waterName: { layer: 'water', filter: all(isA('Point'), ['has', 'name']) },
     waterwayName: { layer: 'water', filter: all(isA('LineString'), ['has', 'name']) },
-    parkName: { layer: 'pois', filter: within(KIND, ['park', 'garden', 'zoo', 'cemetery', 'forest', 'beach']) },
+    parkName: { layer: 'pois', filter: within(KIND, PROTOMAPS_PARKS) },
+    venue: { layer: 'pois', filter: isVenue(KIND, PROTOMAPS_PARKS) },
     placeName: { layer: 'places', filter: within(DETAIL, ['suburb', 'quarter', 'neighbourhood', 'village', 'hamlet']) },
     older: {
       waterway: { layer: 'physical_line', filter: all(isWaterway, isAboveGround) },
@@ -131,7 +139,8 @@ export const SCHEMAS: Record<Schema, SchemaFeatures> = {
     streetName: { layer: 'transportation_name', filter: all(cars(OPENMAPTILES_RANK), ['has', 'name']), rank: OPENMAPTILES_RANK },
     waterName: { layer: 'water_name', filter: within(CLASS, ['lake', 'bay']) },
     waterwayName: { layer: 'waterway', filter: ['has', 'name'] },
-    parkName: { layer: 'poi', filter: within(CLASS, ['park', 'zoo', 'cemetery']) },
+    parkName: { layer: 'poi', filter: within(CLASS, OPENMAPTILES_PARKS) },
+    venue: { layer: 'poi', filter: isVenue(CLASS, OPENMAPTILES_PARKS) },
     placeName: { layer: 'place', filter: within(CLASS, ['suburb', 'quarter', 'neighbourhood', 'village', 'hamlet']) },
   },
 }

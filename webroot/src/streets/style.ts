@@ -96,6 +96,8 @@ function vectorLayers(source: string, schema: Schema, c: StreetColours): Drawn[]
     line('road', 'road', s.road, { 'line-color': c.road, 'line-width': roadWidth(s.road.rank, 0) }, { minzoom: 13, layout: { 'line-join': 'round', 'line-cap': 'round', 'line-sort-key': s.road.rank } }),
     line('border', 'region', s.region, { 'line-color': c.region, 'line-width': byZoom(8, 1, 14, 1.6) }),
     line('border', 'border', s.border, { 'line-color': c.border, 'line-width': byZoom(8, 1.2, 14, 2) }),
+    // The dot is part of the label, so that both give way to other labels together.
+    label('venue', s.venue, 10.5, 15.5, { 'text-field': ['concat', '•\n', ['get', 'name']], 'text-anchor': 'top', 'text-offset': [0, -0.6] }),
     label('park-name', s.parkName, 11, 14),
     ...versions('waterway-name', 'waterwayName').map(([name, from]) => label(name, from, 11, 12, alongLine, c.waterName)),
     ...versions('water-name', 'waterName').map(([name, from]) => label(name, from, 11, 11, {}, c.waterName)),

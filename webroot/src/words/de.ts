@@ -7,6 +7,7 @@ import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { chats } from './de-chats'
+import { placeNames } from './de-place-names'
 import { documents } from './de-documents'
 import { answers } from './de-answers'
 import { listening } from './de-listening'
@@ -388,6 +389,7 @@ export const de: Words = {
   mail,
   chats,
   documents,
+  placeNames,
   answers,
   listening,
   people,

@@ -7,6 +7,7 @@ import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { chats } from './en-chats'
+import { placeNames } from './en-place-names'
 import { documents } from './en-documents'
 import { answers } from './en-answers'
 import { listening } from './en-listening'
@@ -385,6 +386,7 @@ export const en = {
   mail,
   chats,
   documents,
+  placeNames,
   answers,
   listening,
   people,
