@@ -7042,6 +7042,7 @@ components:
             type: object
             required: [start, end, first_day, last_day, nights, towns]
             properties:
+              name: {type: string, description: 'Your title for the trip, if it has one.'}
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
               first_day: {type: string, format: date, description: Local date at your location.}
@@ -7086,7 +7087,7 @@ components:
             days: {type: integer, description: Number of days from the first to the last.}
             towns:
               type: array
-              description: Towns where you spent a night or were last seen. Those with `from_photos` are known only from photos.
+              description: Towns where you lived, spent a night or were last seen. Those with `from_photos` are known only from photos.
               items: {type: object, required: [name, country, hue, lon, lat], properties: {name: {type: string}, country: {type: string, description: ISO 3166-1 alpha-2}, hue: {$ref: '#/components/schemas/Hue'}, lon: {type: number}, lat: {type: number}, from_photos: {type: boolean}}}
             nights:
               type: array
@@ -7098,6 +7099,10 @@ components:
                 Ranges of days whose night is unknown, for which `nights` has the town where you were last seen: the
                 index of the first day and the number of days.
               items: {$ref: '#/components/schemas/Pair'}
+            transit:
+              type: array
+              description: Ranges of days whose night was spent travelling, in the same form. `nights` has the next town for them.
+              items: {$ref: '#/components/schemas/Pair'}
             other_days:
               type: array
               description: Ranges of days that are known only from photos, emails or chats, in the same form.
@@ -7105,10 +7110,14 @@ components:
             km: {type: array, description: Kilometres travelled on each day., items: {type: number}}
             homes:
               type: array
-              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}, place: {type: string, description: The ID from `/api/places`.}}}
+              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}, lon: {type: number}, lat: {type: number}, place: {type: string, description: The ID from `/api/places`.}}}
+            homeCandidates:
+              type: array
+              description: The places that were detected as homes, however briefly and even if dismissed. Each has a privacy zone.
+              items: {type: object, required: [place], properties: {place: {type: string}}}
             trips:
               type: array
-              items: {type: object, required: [from, to, nights, stops], properties: {from: {type: string, format: date}, to: {type: string, format: date}, nights: {type: integer}, stops: {type: array, description: Town and number of nights., items: {$ref: '#/components/schemas/Pair'}}}}
+              items: {type: object, required: [from, to, nights, stops], properties: {name: {type: string, description: 'Your title for the trip, if it has one.'}, from: {type: string, format: date}, to: {type: string, format: date}, nights: {type: integer}, stops: {type: array, description: Town and number of nights., items: {$ref: '#/components/schemas/Pair'}}}}
             countries:
               type: array
               description: 'For each country, its ranges of days: the index of the first day and the number of days.'
@@ -7373,6 +7382,13 @@ components:
         - `move-photo`: `photo`, `lon`, `lat`. It is refused with `photo-in-deleted-period` if the photo is in one.
         - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
           override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
+        - `set-home`: `lon`, `lat`, `first_day`, and optionally `last_day`.
+        - `dismiss-home`: `lon`, `lat`, and optionally `first_day` and `last_day`. It is refused with
+          `home-not-detected` if the place is not a home then. Its privacy zone stays.
+        - `add-trip`: `first_day`, `last_day`, and optionally `name`. It is refused with `trip-without-data` if these
+          days have no stay or move.
+        - `name-trip`, `merge-trips`, `dismiss-trip`: `first_day`, `last_day`. They apply to the trips in these days, and
+          are refused with `trip-not-detected` if there are too few. `name-trip` takes a `name`; an empty one removes it.
         - `delete`: `start`, `end`.
 
         `delete` must be sent on its own. It permanently deletes all location records in the period. Photos and other
@@ -7385,7 +7401,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip]
         person: {$ref: '#/components/schemas/PersonId'}
         other: {$ref: '#/components/schemas/PersonId'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}

@@ -47,6 +47,19 @@ public record EditClient(LakeClient lake) {
         return lake.send("PUT", "/api/street-labels", JsonObject.of("tileServer", host));
     }
 
+    /** Lists the homes in order, each with the name of its town. */
+    public List<JsonObject> listHomes() {
+        JsonObject life = lake.send("GET", "/api/life", null).getJsonObject("life");
+        if (life == null) {
+            return List.of();
+        }
+        JsonArray towns = life.getJsonArray("towns");
+        return objects(life.getJsonArray("homes"))
+                .map(home -> home.put(
+                        "town", towns.getJsonObject(home.getInteger("town")).getString("name")))
+                .toList();
+    }
+
     /** Undoes a correction. */
     public void undo(String id) {
         lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id), null);

@@ -163,8 +163,9 @@ public final class LifeText {
 
     private static String trip(JsonObject trip) {
         String towns = objects(trip, "towns").map(t -> t.getString("town")).collect(Collectors.joining(", "));
-        return "  " + date(trip.getString("first_day")) + " – " + date(trip.getString("last_day")) + "  " + towns + " ("
-                + TextFormat.number(trip.getLong("nights"), "night") + ")";
+        String title = trip.containsKey("name") ? trip.getString("name") + (towns.isEmpty() ? "" : ": ") : "";
+        return "  " + date(trip.getString("first_day")) + " – " + date(trip.getString("last_day")) + "  " + title
+                + towns + " (" + TextFormat.number(trip.getLong("nights"), "night") + ")";
     }
 
     private static String date(String date) {

@@ -123,6 +123,7 @@ public final class PlaceTools {
         List<JsonObject> trips = view.list(LifePart.TRIPS, Period.ALWAYS).reversed().stream()
                 .filter(trip -> day(trip, "first_day") < days.endDay() && day(trip, "last_day") >= days.firstDay())
                 .filter(trip -> words.isEmpty()
+                        || matches(trip, words)
                         || Results.objects(trip, "towns").stream().anyMatch(t -> matches(t, words)))
                 .map(PlaceTools::trip)
                 .toList();
@@ -137,7 +138,7 @@ public final class PlaceTools {
         List<JsonObject> towns = Results.objects(trip, "towns").stream()
                 .map(town -> Results.pick(town, "town", "country", "nights"))
                 .toList();
-        return Results.pick(trip, "first_day", "last_day", "nights").put("towns", new JsonArray(towns));
+        return Results.pick(trip, "name", "first_day", "last_day", "nights").put("towns", new JsonArray(towns));
     }
 
     private static List<String> words(Arguments arguments) {

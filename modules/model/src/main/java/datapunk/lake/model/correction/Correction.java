@@ -170,6 +170,30 @@ public sealed interface Correction {
     /** A photo was taken at another position. */
     record MovePhoto(String photo, int lon, int lat) implements PhotoEdit {}
 
+    /** A correction of homes or trips. It changes no stay or move. */
+    sealed interface LifeEdit extends Correction {
+        /** The days that it is about. */
+        DateRange days();
+    }
+
+    /** The user lived at this position, whatever is detected. */
+    record SetHome(DateRange days, int lon, int lat) implements LifeEdit {}
+
+    /** The place at this position was not the user's home. */
+    record DismissHome(DateRange days, int lon, int lat) implements LifeEdit {}
+
+    /** Sets the title of the trip that has most of these nights. An empty name removes the title. */
+    record NameTrip(DateRange days, String name) implements LifeEdit {}
+
+    /** These days were one trip, whatever is detected. The name may be empty. */
+    record AddTrip(DateRange days, String name) implements LifeEdit {}
+
+    /** The trips in these days were one. */
+    record MergeTrips(DateRange days) implements LifeEdit {}
+
+    /** What is detected in these days was not a trip. */
+    record DismissTrip(DateRange days) implements LifeEdit {}
+
     /** A position in 1e-7 degrees. */
     record Position(int lon, int lat) {}
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -259,19 +260,26 @@ final class PlaceNames {
         var atHome = new PlaceCondition(
                 false,
                 (site, day) -> named.contains(site.placeId())
-                        || homes.floorEntry(day).getValue().equals(site.placeId()));
+                        || findHome(homes, day).filter(site.placeId()::equals).isPresent());
         return homes.isEmpty() ? List.of() : List.of(new PlaceMatch("Home", "", "", true, atHome));
     }
 
-    /** Returns a value for each home by its first day. The first home also covers the time before it. */
+    /** Returns a value for each home by its first day. A period without a home has an empty one. */
     private static NavigableMap<LocalDate, String> listHomes(JsonObject life, Function<JsonObject, String> value) {
         NavigableMap<LocalDate, String> homes = new TreeMap<>();
         for (JsonObject home : CallerData.listObjects(life, "homes")) {
             if (home.getInteger("town") >= 0) {
-                homes.put(homes.isEmpty() ? LocalDate.MIN : LocalDate.parse(home.getString("from")), value.apply(home));
+                homes.put(LocalDate.parse(home.getString("from")), value.apply(home));
+                homes.put(LocalDate.parse(home.getString("to")).plusDays(1), "");
             }
         }
         return homes;
+    }
+
+    private static Optional<String> findHome(NavigableMap<LocalDate, String> homes, LocalDate day) {
+        return Optional.ofNullable(homes.floorEntry(day))
+                .map(Map.Entry::getValue)
+                .filter(home -> !home.isEmpty());
     }
 
     private List<PlaceMatch> matchAbroad() {
@@ -281,8 +289,10 @@ final class PlaceNames {
                 listHomes(life, home -> towns.get(home.getInteger("town")).getString("country"));
         var outside = new PlaceCondition(
                 true,
-                (site, day) -> !List.of("", homes.floorEntry(day).getValue())
-                        .contains(site.locality().countryCode()));
+                (site, day) -> findHome(homes, day)
+                        .filter(home ->
+                                !List.of("", home).contains(site.locality().countryCode()))
+                        .isPresent());
         return homes.isEmpty() ? List.of() : List.of(new PlaceMatch(ABROAD, ABROAD, "", true, outside));
     }
 }

@@ -147,13 +147,15 @@ public final class DerivedRecords {
                 visited.stream().map(town -> town.getString("country")).toList();
         Stream<String> translations =
                 visited.stream().flatMap(town -> germanName(town.getString("country"), town.getString("name")));
+        String townNames = join(visited.stream().map(town -> town.getString("name")));
+        String countryNames =
+                join(countries.stream().flatMap(code -> countryNames(code).limit(1)));
         Derived whole = derived(
                 key("trip " + trip.getString("from"), midnight(trip.getString("from"))),
                 ObservationKind.MEMORY,
-                Texts.of(
-                        join(visited.stream().map(town -> town.getString("name"))),
-                        join(countries.stream()
-                                .flatMap(code -> countryNames(code).limit(1)))),
+                trip.containsKey("name")
+                        ? Texts.of(trip.getString("name"), join(Stream.of(townNames, countryNames)))
+                        : Texts.of(townNames, countryNames),
                 join(Stream.concat(translations, countries.stream().flatMap(DerivedRecords::countryNames))),
                 visited.isEmpty() ? new JsonObject() : visited.getFirst(),
                 "");

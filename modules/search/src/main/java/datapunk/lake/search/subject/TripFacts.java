@@ -28,7 +28,8 @@ final class TripFacts {
                     .map(town -> new Site(Site.locate((int) Math.round(town.getDouble("lon") * 1e7), (int)
                             Math.round(town.getDouble("lat") * 1e7))))
                     .toList();
-            String name = stops.stream().map(Site::describe).distinct().collect(Collectors.joining(", "));
+            String name = trip.getString(
+                    "name", stops.stream().map(Site::describe).distinct().collect(Collectors.joining(", ")));
             Set<Optional<List<Label>>> groups = new HashSet<>();
             for (Site stop : stops.isEmpty() ? List.of(Site.UNKNOWN) : stops) {
                 if (scan.place.sites().test(stop, first)

@@ -3,18 +3,23 @@ package datapunk.lake.store.timeline;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
+import datapunk.lake.model.correction.Correction.AddTrip;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
+import datapunk.lake.model.correction.Correction.DismissHome;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
+import datapunk.lake.model.correction.Correction.LifeEdit;
 import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.MergeStays;
+import datapunk.lake.model.correction.Correction.MergeTrips;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.PreferPayload;
@@ -26,6 +31,8 @@ import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.timeline.Timeline;
 import datapunk.lake.timeline.correct.AddedMoves;
+import datapunk.lake.timeline.life.Life;
+import datapunk.lake.timeline.life.Localities;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -68,8 +75,11 @@ final class CorrectionRows {
                 .toList();
     }
 
-    /** Stores a correction; an impossible move is a fault. */
+    /** Stores a correction; an impossible move, or an edit of a home or trip that does not exist, is a fault. */
     void add(UUID id, Correction sent) throws SQLException {
+        if (sent instanceof LifeEdit edit) {
+            requireTarget(edit);
+        }
         Correction correction = sent instanceof AddMove move ? complete(move) : sent;
         insert(id, correction, CorrectionJson.of(correction).encode(), null);
     }
@@ -94,6 +104,22 @@ final class CorrectionRows {
                         value,
                         made);
         return added > 0;
+    }
+
+    private void requireTarget(LifeEdit edit) throws SQLException {
+        Timeline whole =
+                new TimelineRows(connection, shard, new ChangeBuilder()).read(TimelineRows.FIRST, TimelineRows.LAST);
+        if (Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()), all())
+                .hasTarget(edit)) {
+            return;
+        }
+        Fault fault = switch (edit) {
+            case DismissHome _ -> Fault.user("home-not-detected", "This place is not a home in that period.");
+            case AddTrip _ -> Fault.user("trip-without-data", "These days have no stay or move. Add a stay first.");
+            case MergeTrips _ -> Fault.user("trip-not-detected", "These days have fewer than two trips.");
+            default -> Fault.user("trip-not-detected", "These days have no trip.");
+        };
+        throw fault.exception();
     }
 
     private AddMove complete(AddMove move) throws SQLException {
@@ -153,6 +179,7 @@ final class CorrectionRows {
                     ChoosePlays _,
                     LinkPerson _,
                     SetNote _,
+                    LifeEdit _,
                     Correction.PhotoEdit _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());

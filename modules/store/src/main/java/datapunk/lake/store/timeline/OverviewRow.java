@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,9 +93,11 @@ final class OverviewRow {
             out.writeStartObject();
             out.writeStringField("first", overview.first().toString());
             out.writeNumberField("days", overview.nights().length);
-            towns(out, overview, hues);
+            List<Overview.Town> towns = listTowns(overview, life);
+            towns(out, towns, hues);
             nights(out, overview.nights());
             runs(out, "last_seen", overview.lastSeen());
+            runs(out, "transit", overview.transit());
             out.writeArrayFieldStart("km");
             for (long metres : overview.metres()) {
                 out.writeNumber(BigDecimal.valueOf(Math.round(metres / 100.0), 1)
@@ -103,8 +106,9 @@ final class OverviewRow {
             }
             out.writeEndArray();
             Map<TownName, Integer> numbers = new HashMap<>();
-            overview.towns().forEach(town -> numbers.put(town.name(), numbers.size()));
+            towns.forEach(town -> numbers.put(town.name(), numbers.size()));
             homes(out, life, numbers);
+            writeCandidates(out, overview, life);
             trips(out, life, numbers);
             countries(out, overview);
             years(out, life);
@@ -116,9 +120,37 @@ final class OverviewRow {
         return text.toString();
     }
 
-    private static void towns(JsonGenerator out, Overview overview, Map<TownName, Integer> hues) throws IOException {
+    /** The user may have set a home in a town without a recorded night. */
+    private static List<Overview.Town> listTowns(Overview overview, Life life) {
+        Map<TownName, Overview.Town> towns = new LinkedHashMap<>();
+        overview.towns().forEach(town -> towns.put(town.name(), town));
+        life.homes().stream()
+                .filter(home -> home.role() == Home.Role.HOME)
+                .map(home -> new Overview.Town(life.localities().at(home.lon(), home.lat()), home.lon(), home.lat()))
+                .forEach(town -> towns.putIfAbsent(town.name(), town));
+        return List.copyOf(towns.values());
+    }
+
+    /** Writes the places that get a privacy zone. Their order decides which of two neighbours is its centre. */
+    private static void writeCandidates(JsonGenerator out, Overview overview, Life life) throws IOException {
+        List<TownName> towns =
+                overview.towns().stream().map(Overview.Town::name).toList();
+        out.writeArrayFieldStart("homeCandidates");
+        for (Home home : life.candidates()) {
+            if (home.role() == Home.Role.HOME
+                    && towns.contains(TownName.of(life.localities().at(home.lon(), home.lat())))) {
+                out.writeStartObject();
+                out.writeStringField("place", PlaceId.of(home.lon(), home.lat()));
+                out.writeEndObject();
+            }
+        }
+        out.writeEndArray();
+    }
+
+    private static void towns(JsonGenerator out, List<Overview.Town> towns, Map<TownName, Integer> hues)
+            throws IOException {
         out.writeArrayFieldStart("towns");
-        for (Overview.Town town : overview.towns()) {
+        for (Overview.Town town : towns) {
             out.writeStartObject();
             out.writeStringField("name", town.name().town());
             out.writeStringField("country", town.name().country());
@@ -156,6 +188,8 @@ final class OverviewRow {
                 out.writeStringField("from", home.from().toString());
                 out.writeStringField("to", home.to().toString());
                 out.writeNumberField("town", town);
+                out.writeNumberField("lon", home.lon() / 1e7);
+                out.writeNumberField("lat", home.lat() / 1e7);
                 out.writeStringField("place", PlaceId.of(home.lon(), home.lat()));
                 out.writeEndObject();
             }
@@ -170,6 +204,9 @@ final class OverviewRow {
             out.writeStringField("from", life.dateOf(trip.start()).toString());
             out.writeStringField("to", life.dateOf(trip.end()).toString());
             out.writeNumberField("nights", trip.nights());
+            if (!trip.name().isEmpty()) {
+                out.writeStringField("name", trip.name());
+            }
             out.writeArrayFieldStart("stops");
             for (Trip.Stop stop : trip.stops()) {
                 pair(out, numbers.getOrDefault(TownName.of(stop.locality()), Overview.UNKNOWN), stop.nights());

@@ -300,7 +300,7 @@ final class StoredLife {
 
     Life updatePlaces(List<Correction> corrections) throws SQLException {
         Timeline whole = rows.read(TimelineRows.FIRST, TimelineRows.LAST);
-        Life life = Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()));
+        Life life = Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()), corrections);
         shown.part(TimelineScope.Part.TOTALS);
         new PlaceRows(connection, shard, shown).update(life, statements.names(), corrections);
         new OverviewRow(connection, shard, shown).update(life);

@@ -32,7 +32,9 @@ import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,6 +84,14 @@ final class Deletion {
         deleted.clearMessages(connection, shard);
         change.events().forgetTime(time.start(), time.end());
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
+        ZoneId zone = report.zone().orElse(ZoneOffset.UTC);
+        statements.update(
+                "life_edits_deleted",
+                shard,
+                time.start() / 1000.0,
+                time.end() / 1000.0,
+                LocalDate.ofInstant(Instant.ofEpochMilli(time.start()), zone).toString(),
+                LocalDate.ofInstant(Instant.ofEpochMilli(time.end() - 1), zone).toString());
         return new Outcome(report, change.log());
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.life;
 
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.timeline.stay.Stay;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -43,7 +44,15 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
         WORK
     }
 
-    /** All homes and places of work, in order of role and time. Both lists are in order. */
+    DateRange days() {
+        return new DateRange(from, to);
+    }
+
+    Home withDays(LocalDate first, LocalDate last) {
+        return new Home(role, first, last, lon, lat);
+    }
+
+    /** The most likely homes and places of work, however little is known, in order of role and time. Both lists are in order. */
     public static List<Home> of(List<LocalDay> days, List<Stay> stays) {
         List<Map<Position, Double>> hours = hours(days, stays, Home::hoursOfDay);
         List<Map<Position, Double>> nights = hours(days, stays, Home::hoursOfNight);

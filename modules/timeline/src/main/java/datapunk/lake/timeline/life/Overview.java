@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param first the first day; the lists have one element for each day from then on
  * @param nights for each day the town in which the person slept after it, as an index of towns, or {@link #UNKNOWN}
  * @param lastSeen the days after which no night is known; their town is where the person was last seen on them
+ * @param transit the days whose night was spent travelling; their town is that of the next night
  * @param metres for each day the distance travelled
  * @param countries for each country that counts, by code, the days on which the person was there
  */
@@ -30,13 +31,14 @@ public record Overview(
         List<Town> towns,
         int[] nights,
         BitSet lastSeen,
+        BitSet transit,
         long[] metres,
         Map<String, BitSet> countries) {
     /** Nobody knows where the person slept. */
     public static final int UNKNOWN = -1;
 
     private static final Overview EMPTY =
-            new Overview(LocalDate.EPOCH, List.of(), new int[0], new BitSet(), new long[0], Map.of());
+            new Overview(LocalDate.EPOCH, List.of(), new int[0], new BitSet(), new BitSet(), new long[0], Map.of());
 
     /**
      * A town in which the person slept.
@@ -60,7 +62,8 @@ public record Overview(
         int length = index(first, life.days().getLast().date()) + 1;
         Position[] beds = new Position[length];
         addNights(life, first, beds);
-        BitSet lastSeen = addOtherNights(life, first, beds);
+        BitSet transit = new BitSet();
+        BitSet lastSeen = addOtherNights(life, first, beds, transit);
         Map<TownName, Map<Position, Integer>> slept = new LinkedHashMap<>();
         Map<TownName, Integer> numbers = new HashMap<>();
         int[] nights = new int[length];
@@ -75,7 +78,8 @@ public record Overview(
         List<Town> towns = slept.values().stream()
                 .map(places -> town(places, life.localities()))
                 .toList();
-        return new Overview(first, towns, nights, lastSeen, metres(life, first, length), countries(life, first));
+        return new Overview(
+                first, towns, nights, lastSeen, transit, metres(life, first, length), countries(life, first));
     }
 
     private static int index(LocalDate first, LocalDate date) {
@@ -96,7 +100,7 @@ public record Overview(
      *
      * @return the days that got their town without a known night
      */
-    private static BitSet addOtherNights(Life life, LocalDate first, Position[] beds) {
+    private static BitSet addOtherNights(Life life, LocalDate first, Position[] beds, BitSet transit) {
         List<Stay> stays = Countries.withoutChanges(life.stays(), life.moves());
         TreeMap<Long, Stay> starts = new TreeMap<>();
         stays.forEach(stay -> starts.put(stay.start(), stay));
@@ -120,6 +124,7 @@ public record Overview(
                     && beds[index + 1] != null) {
                 beds[index] = beds[index + 1];
                 lastSeen.set(index, lastSeen.get(index + 1));
+                transit.set(index, !lastSeen.get(index));
             } else {
                 lastPosition(day, starts, moves).ifPresent(position -> {
                     beds[index] = position;
@@ -221,6 +226,7 @@ public record Overview(
                 && towns.equals(o.towns)
                 && Arrays.equals(nights, o.nights)
                 && lastSeen.equals(o.lastSeen)
+                && transit.equals(o.transit)
                 && Arrays.equals(metres, o.metres)
                 && countries.equals(o.countries);
     }

@@ -17,8 +17,9 @@ import java.util.Optional;
  * @param end when they came back, UTC milliseconds
  * @param nights midnights on the way, also those in a train or plane
  * @param stops towns in order
+ * @param name the title that the user gave it, or empty
  */
-public record Trip(long start, long end, int nights, List<Stop> stops) {
+public record Trip(long start, long end, int nights, List<Stop> stops, String name) {
     /** So far around home nobody is on a trip, metres. */
     static final double HOME_REGION = 20_000;
     /** Nights of which nothing is known do not end a trip, if there are no more of them. */
@@ -65,17 +66,17 @@ public record Trip(long start, long end, int nights, List<Stop> stops) {
         long end = Math.max(before.end, next.end);
         List<Stop> stops = new ArrayList<>(before.stops);
         next.stops.forEach(stop -> add(stops, stop));
-        trips.add(new Trip(start, end, midnights(days, start, end), stops));
+        trips.add(new Trip(start, end, midnights(days, start, end), stops, ""));
     }
 
-    private static void add(List<Stop> stops, Stop next) {
+    static void add(List<Stop> stops, Stop next) {
         boolean isSameTown = !stops.isEmpty()
                 && stops.getLast().locality().town().equals(next.locality().town());
         int before = isSameTown ? stops.removeLast().nights() : 0;
         stops.add(new Stop(next.locality(), before + next.nights()));
     }
 
-    private static int midnights(List<LocalDay> days, long start, long end) {
+    static int midnights(List<LocalDay> days, long start, long end) {
         return (int) ChronoUnit.DAYS.between(
                 LocalDays.at(days, start).date(), LocalDays.at(days, end).date());
     }
@@ -98,7 +99,7 @@ public record Trip(long start, long end, int nights, List<Stop> stops) {
         return isAway(homes, LocalDays.at(days, stay.start()).date(), stay);
     }
 
-    private static boolean isAway(List<Home> homes, LocalDate date, Stay stay) {
+    static boolean isAway(List<Home> homes, LocalDate date, Stay stay) {
         return home(homes, date).map(home -> metres(home, stay) > HOME_REGION).orElse(false);
     }
 
@@ -125,6 +126,6 @@ public record Trip(long start, long end, int nights, List<Stop> stops) {
                 : stays.get(last).end();
         List<Stop> stops = new ArrayList<>();
         away.forEach(night -> add(stops, new Stop(localities.of(night.stay()), 1)));
-        return new Trip(start, end, Math.max(away.size(), midnights(days, start, end)), stops);
+        return new Trip(start, end, Math.max(away.size(), midnights(days, start, end)), stops, "");
     }
 }

@@ -3,6 +3,8 @@ package datapunk.lake.timeline.life;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.correction.Correction.SetHome;
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.timeline.life.Home.Role;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.Path;
@@ -234,6 +236,9 @@ class LifeTest {
                 .from("2026-07-20T10:00:00Z")
                 .stay(COPENHAGEN, "2026-07-27T10:00:00Z")
                 .life();
+        assertEquals(List.of(), life.trips(), "No home is known for those years.");
+        life = Life.of(
+                stays, moves, life.localities(), List.of(new SetHome(DateRange.ALWAYS, COPENHAGEN[0], COPENHAGEN[1])));
         assertEquals(
                 List.of("Lisbon 2", "Tokyo 2"),
                 life.trips().stream()
@@ -317,6 +322,7 @@ class LifeTest {
                 .life());
         assertEquals("Copenhagen", town(overview, "2019-05-06"));
         assertEquals("Tokyo", town(overview, "2019-05-07"));
+        assertEquals("{1}", overview.transit().toString());
         assertEquals(3_480_000, overview.metres()[1], "four of ten hours are before midnight");
         assertEquals(5_220_000, overview.metres()[2]);
     }

@@ -29,6 +29,8 @@ import picocli.CommandLine.Parameters;
             ProfilesCommand.class,
             PhotoEditCommand.class,
             PlaceNameCommand.class,
+            HomeCommand.class,
+            TripCommand.class,
             StreetLabelsCommand.class
         })
 public final class EditCommand implements Runnable {

@@ -5,7 +5,6 @@ import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.EditText;
-import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
@@ -117,12 +116,7 @@ final class NoteCommand implements Runnable {
                             .equals(note.getJsonObject("place", JsonObject.of()).getString("id")));
         }
         if (choice.trip != null) {
-            String day = date.orElseThrow().toString();
-            JsonObject trip = client.all("trips").stream()
-                    .filter(t -> overlaps(t, day, day))
-                    .findFirst()
-                    .orElseThrow(() -> new CommandException(
-                            "No trip includes " + day + ". List trips with: " + CommandName.with("year YEAR")));
+            JsonObject trip = TripCommand.findTrip(client.all("trips"), date.orElseThrow());
             return new Subject(
                     trip.copy().put("subject", "trip"),
                     note -> note.containsKey("first_day")

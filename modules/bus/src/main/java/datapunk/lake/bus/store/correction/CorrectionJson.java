@@ -28,6 +28,7 @@ import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.DisableMode;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
+import datapunk.lake.model.correction.Correction.LifeEdit;
 import datapunk.lake.model.correction.Correction.LinkPerson;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MovePhoto;
@@ -101,6 +102,7 @@ public final class CorrectionJson {
                 kind("set-note").mergeIn(of(subject)).put("text", text);
             case AddMove move -> of(move);
             case PhotoEdit edit -> of(edit);
+            case LifeEdit edit -> LifeEditJson.write(edit);
             case ExcludePoints(List<Point> points) ->
                 kind("exclude-points")
                         .put(
@@ -241,12 +243,15 @@ public final class CorrectionJson {
                 new MovePhoto(CorrectionFields.photo(json), degrees(json, "lon", 180), degrees(json, "lat", 90));
             case "add-move" -> addMove(json);
             case "exclude-points" -> new ExcludePoints(points(json));
-            default ->
-                throw malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
-                        + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
-                        + " retime-photo, move-photo, choose-plays, link-person, unlink-person, prefer-payload"
-                        + " or delete.");
+            default -> LifeEditJson.read(json).orElseThrow(CorrectionJson::refuseKind);
         };
+    }
+
+    private static RuntimeException refuseKind() {
+        return malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
+                + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
+                + " retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home,"
+                + " name-trip, add-trip, merge-trips, dismiss-trip, prefer-payload or delete.");
     }
 
     private static DisableMode disableMode(JsonObject json) {

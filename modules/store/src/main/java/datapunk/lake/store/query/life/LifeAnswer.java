@@ -3,7 +3,9 @@ package datapunk.lake.store.query.life;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.correction.Correction;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.store.query.scan.RowBatches;
@@ -80,7 +82,10 @@ public final class LifeAnswer {
     }
 
     private static Life life(LakeSnapshot snapshot, Localities localities) {
-        return Life.of(LifeScan.stays(snapshot, Period.ALWAYS), LifeScan.moves(snapshot, Period.ALWAYS), localities);
+        List<Correction> edits = new ArrayList<>();
+        snapshot.rows("life_edits").forEach(row -> edits.add(CorrectionJson.read(new JsonObject(row.getString(0)))));
+        return Life.of(
+                LifeScan.stays(snapshot, Period.ALWAYS), LifeScan.moves(snapshot, Period.ALWAYS), localities, edits);
     }
 
     private static Answer nights(LakeSnapshot snapshot, Question.Life question, Localities localities) {
@@ -108,6 +113,9 @@ public final class LifeAnswer {
             out.writeStringField("first_day", life.dateOf(trip.start()).toString());
             out.writeStringField("last_day", life.dateOf(trip.end()).toString());
             out.writeNumberField("nights", trip.nights());
+            if (!trip.name().isEmpty()) {
+                out.writeStringField("name", trip.name());
+            }
             out.writeArrayFieldStart("towns");
             for (Trip.Stop stop : trip.stops()) {
                 out.writeStartObject();

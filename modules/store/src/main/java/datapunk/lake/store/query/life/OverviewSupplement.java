@@ -150,6 +150,7 @@ final class OverviewSupplement {
                 .put("days", allKm.size())
                 .put("nights", allNights)
                 .put("last_seen", runs(lastSeen, start))
+                .put("transit", runs(days(overview.getJsonArray("transit", new JsonArray())), start))
                 .put("other_days", runs(others, start))
                 .put("km", allKm)
                 .put("countries", allCountries)
