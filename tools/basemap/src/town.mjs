@@ -21,6 +21,10 @@ const area = (layer, className, subclass, kind) => () => ({
   openmaptiles: { [layer]: { class: className, ...(subclass && { subclass }) } },
   protomaps: { landuse: { kind } },
 });
+const venue = (className, kind) => (name) => ({
+  openmaptiles: { poi: { class: className, subclass: kind, name } },
+  protomaps: { pois: { kind, name } },
+});
 const place = (className, kind, population) => (name) => ({
   openmaptiles: { place: { class: className, name } },
   protomaps: { places: { kind, kind_detail: className, population, name } },
@@ -43,6 +47,9 @@ const PROPERTIES = {
   water: () => ({ openmaptiles: { water: { class: 'lake' } }, protomaps: { water: { kind: 'water', kind_detail: 'lake' } } }),
   river: (name) => ({ openmaptiles: { waterway: { class: 'river', name } }, protomaps: { water: { kind: 'river', name } } }),
   lakeName: (name) => ({ openmaptiles: { water_name: { class: 'lake', name } }, protomaps: { water: { kind: 'water', name } } }),
+  bakery: venue('bakery', 'bakery'),
+  restaurant: venue('restaurant', 'restaurant'),
+  hotel: venue('lodging', 'hotel'),
   parkName: (name) => ({ openmaptiles: { poi: { class: 'park', subclass: 'park', name } }, protomaps: { pois: { kind: 'park', name } } }),
   border: () => ({ openmaptiles: { boundary: { admin_level: 2, maritime: 0 } }, protomaps: { boundaries: { kind: 'country', kind_detail: 2 } } }),
   region: () => ({ openmaptiles: { boundary: { admin_level: 4, maritime: 0 } }, protomaps: { boundaries: { kind: 'region', kind_detail: 4 } } }),

@@ -94,6 +94,11 @@ function park() {
   ];
 }
 
+/** Twelve venues line Baker Street, twenty metres apart. */
+const venues = () =>
+  ['Golden Goose', 'Daily Bread', 'Crown', 'Mill Wheel', 'Crust', 'Swan', 'Old Oak', 'Rye & Co', 'Bell', 'Anchor', 'Crumbs', 'Stag']
+    .map((name, i) => ({ what: ['restaurant', 'bakery', 'hotel'][i % 3], name, minZoom: 14, geometry: point(polar(500 + 20 * i, 5.03)) }));
+
 function land() {
   const towns = [[[14_000, 9000], 'Eastbrook'], [[-18_000, -11_000], 'Farfield'], [[9000, -20_000], 'Southmere'], [[-24_000, 15_000], 'Westhill']];
   const woods = [[7000, 3000, 2400], [-7000, 6000, 3000], [-9000, -6000, 2600], [4000, -9000, 3200], [20_000, -4000, 5000],
@@ -128,4 +133,4 @@ function land() {
 }
 
 /** All features: { what, name, minZoom, geometry }, large areas first. */
-export const townFeatures = () => [...land(), ...park(), ...houses(), ...streets()];
+export const townFeatures = () => [...land(), ...park(), ...houses(), ...streets(), ...venues()];

@@ -7,6 +7,7 @@ import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { chats } from './de-chats'
+import { lifeEdits } from './de-life-edits'
 import { placeNames } from './de-place-names'
 import { documents } from './de-documents'
 import { answers } from './de-answers'
@@ -390,6 +391,7 @@ export const de: Words = {
   chats,
   documents,
   placeNames,
+  lifeEdits,
   answers,
   listening,
   people,

@@ -7,6 +7,7 @@ import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { chats } from './en-chats'
+import { lifeEdits } from './en-life-edits'
 import { placeNames } from './en-place-names'
 import { documents } from './en-documents'
 import { answers } from './en-answers'
@@ -387,6 +388,7 @@ export const en = {
   chats,
   documents,
   placeNames,
+  lifeEdits,
   answers,
   listening,
   people,

@@ -29,6 +29,7 @@ import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.live.JournalApi;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.bus.store.oidc.IdentityApi;
+import datapunk.lake.bus.store.place.PlaceNameApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.edge.EdgeConfig;
@@ -74,6 +75,7 @@ class PinnedResponsesTest {
             MediaApi.class,
             MonitorApi.class,
             PeopleApi.class,
+            PlaceNameApi.class,
             PurgeApi.class,
             RemovalApi.class,
             SearchApi.class,

@@ -92,6 +92,7 @@ final class Life {
             UID:1
             DTSTART:20190402T170000Z
             SUMMARY:Dinner with {word}
+            LOCATION:Kitchen of {word}
             ATTENDEE:mailto:holm@example.org
             END:VEVENT
             BEGIN:VEVENT

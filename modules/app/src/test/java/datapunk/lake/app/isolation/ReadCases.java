@@ -82,6 +82,7 @@ final class ReadCases {
             GET /api/places | {word}
             GET /api/places?format=kml | {word}
             GET /api/places/{place} | {word}
+            GET /api/places/{place}/suggestions | Kitchen of {word}
             GET /api/unnamed | {awayTown}
             GET /api/statements | {word}
             GET /api/carried | {year}-05-05
