@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.testkit.Fixtures;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,6 +97,15 @@ class ReportedCasesGolden {
         assertEquals(1, timeline.stays().size());
         assertEquals(List.of("cycle", "cycle"), timeline.modes());
         assertEquals(10_000, timeline.metres(), 1000);
+    }
+
+    @Test
+    void aRecordedRunWithoutItsSportIsARun(@TempDir Path folder) throws IOException {
+        String run = Files.readString(Fixtures.folder().resolve("tcx/gpsbabel__gtrnctr-lap_s.tcx"));
+        Path file = Files.writeString(folder.resolve("activity.tcx"), run.replaceAll(" Sport=\"\\w+\"", ""));
+        importId = lake.load(file).getString("id");
+        assertEquals(List.of("run"), timeline.modes());
+        assertEquals(10_000, timeline.metres(), 500);
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class TimelineConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "timeline";
 
-    private static final int VERSION = 10;
+    private static final int VERSION = 11;
     /** With more changed days everything is worked out at once. */
     private static final int FEW_DAYS = 31;
     /** A life with fewer fixes is worked out within a second, so that there is no need to wait. */

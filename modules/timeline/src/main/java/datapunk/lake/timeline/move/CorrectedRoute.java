@@ -39,10 +39,14 @@ public record CorrectedRoute(long at, TravelMode mode, Waypoint from, Waypoint t
     }
 
     boolean matches(Route route) {
-        Waypoint first = route.points().getFirst();
-        Waypoint last = route.points().getLast();
-        return isSimilar(route.metres(), metres, SIMILAR_LENGTH)
-                && isSimilar(route.seconds(), (to.time() - from.time()) / 1000.0, SIMILAR_DURATION)
+        return matches(route.points().getFirst(), route.points().getLast(), route.metres());
+    }
+
+    /** Whether a ride with these ends and this length in metres follows the same route at a similar speed. */
+    public boolean matches(Waypoint first, Waypoint last, double length) {
+        return isSimilar(length, metres, SIMILAR_LENGTH)
+                && isSimilar(
+                        (last.time() - first.time()) / 1000.0, (to.time() - from.time()) / 1000.0, SIMILAR_DURATION)
                 && ((isNear(first, from) && isNear(last, to)) || (isNear(first, to) && isNear(last, from)));
     }
 

@@ -21,6 +21,9 @@ final class ModeFinder {
     /** Less than this is not a ride but the error of a few points, metres. */
     private static final double SHORTEST_RIDE = 200;
 
+    /** The cost of a run that does not return to its start. One run in four is assumed to be like that. */
+    private static final double ONE_WAY_RUN = Math.log(4);
+
     private final Track raw;
     private final Preferences preferences;
 
@@ -45,6 +48,23 @@ final class ModeFinder {
         }
         BackgroundWork.step();
         return RideSequence.legs(parts);
+    }
+
+    /**
+     * A slow bicycle is as fast as a runner, but people cycle to get somewhere and run in a circle. A one-way run
+     * therefore needs a habit of running, or a phone that detected it.
+     */
+    private double rateRun(Route route, Route part, Signals.Window signals) {
+        return isRoundTrip(part) || isRoundTrip(route)
+                ? 0
+                : (1 - signals.share(Motion.RUNNING))
+                        * (ONE_WAY_RUN + preferences.usual().cost(TravelMode.RUN));
+    }
+
+    /** Whether a route is at least three times as long as the distance between its ends. */
+    private static boolean isRoundTrip(Route route) {
+        return route.metres()
+                >= 3 * route.points().getFirst().metresTo(route.points().getLast());
     }
 
     private static double[] only(TravelMode mode) {
@@ -72,7 +92,9 @@ final class ModeFinder {
             TravelMode kind = mode.isMotorisedOnLand() ? TravelMode.CAR : mode;
             if (preferences.allows(mode, part)) {
                 costs[mode.ordinal()] = fitted[i]
-                        + preferences.usual().cost(mode)
+                        + (mode == TravelMode.RUN
+                                ? rateRun(route, part, all)
+                                : preferences.usual().cost(mode))
                         + (kind == segment.kind() ? 0 : OTHER_KIND)
                         + WRONG_SURFACE * all.share(mode == TravelMode.TRAIN ? Motion.ON_THE_ROAD : Motion.ON_RAILS);
             }

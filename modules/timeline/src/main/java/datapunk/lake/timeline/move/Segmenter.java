@@ -4,6 +4,7 @@ import datapunk.lake.timeline.mode.Network;
 import datapunk.lake.timeline.mode.Signals;
 import datapunk.lake.timeline.mode.StepFeatures;
 import datapunk.lake.timeline.route.Route;
+import datapunk.lake.timeline.track.Motion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +21,21 @@ public final class Segmenter {
     private static final double SHORTEST_TRANSFER = 100;
 
     private static final double BRISK_WALK = 1.7;
+
+    /** Whoever stays within this many metres has not walked anywhere. */
+    private static final double HALT_METRES = 60;
+
+    /** A jam is compared with this many metres of the road before and after it. */
+    private static final double ROAD_METRES = 200;
+
+    /** A road leads on if its ends are at least this share of its length apart. */
+    private static final double STRAIGHT = 0.9;
+
+    /** Fewer steps are straight by chance. */
+    private static final int LEAST_JAM_STEPS = 3;
+
+    /** With this share of the detected activities, the phone confirms a walk. */
+    private static final double CONFIRMED = 0.25;
 
     private Segmenter() {}
 
@@ -54,7 +70,7 @@ public final class Segmenter {
             }
             costs = next;
         }
-        return withoutStops(route, trace(before, costs));
+        return withoutStops(route, signals, trace(before, costs));
     }
 
     private static double change(int from, int to) {
@@ -79,14 +95,14 @@ public final class Segmenter {
         return segments.reversed();
     }
 
-    private static List<Segment> withoutStops(Route route, List<Segment> segments) {
+    private static List<Segment> withoutStops(Route route, Signals signals, List<Segment> segments) {
         List<Segment> joined = new ArrayList<>();
         for (Segment segment : segments) {
             int size = joined.size();
             if (size >= 2
                     && segment.kind != TravelMode.WALK
                     && joined.get(size - 2).kind == segment.kind
-                    && isStop(route, joined.getLast())) {
+                    && (isStop(route, joined.getLast()) || isHeldUp(route, signals, joined.getLast(), segment.kind))) {
                 joined.removeLast();
                 joined.add(new Segment(joined.removeLast().first, segment.end, segment.kind));
             } else {
@@ -94,6 +110,25 @@ public final class Segmenter {
             }
         }
         return joined;
+    }
+
+    /** Whether an apparent walk between two rides of one kind is a halt or a traffic jam. */
+    private static boolean isHeldUp(Route route, Signals signals, Segment segment, TravelMode around) {
+        Signals.Window detected = signals.between(route.secondsTo(segment.first), route.secondsTo(segment.end));
+        return segment.kind == TravelMode.WALK
+                && detected.share(Motion.ON_FOOT) < CONFIRMED
+                && (route.part(segment.first, segment.end).extent() < HALT_METRES
+                        || (around == TravelMode.CAR && isJam(route, segment)));
+    }
+
+    /** A vehicle in a jam keeps to its road, whereas a passenger turns off to reach another vehicle. */
+    private static boolean isJam(Route route, Segment segment) {
+        Route.Point before =
+                route.atMetres(route.atSeconds(route.secondsTo(segment.first)).travelled() - ROAD_METRES);
+        Route.Point after =
+                route.atMetres(route.atSeconds(route.secondsTo(segment.end)).travelled() + ROAD_METRES);
+        return segment.end - segment.first >= LEAST_JAM_STEPS
+                && before.metresTo(after) >= STRAIGHT * (after.travelled() - before.travelled());
     }
 
     private static boolean isStop(Route route, Segment segment) {

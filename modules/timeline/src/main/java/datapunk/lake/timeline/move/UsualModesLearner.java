@@ -89,17 +89,22 @@ public final class UsualModesLearner {
         return List.copyOf(routes);
     }
 
+    /** Everybody walks, but people differ in how else they get around on land. */
+    private static boolean isHabit(TravelMode mode) {
+        return mode == TravelMode.RUN || mode.isVehicleOnLand();
+    }
+
     /** What was learned. */
     public UsualModes learned() {
         double most = 0;
         for (TravelMode mode : TravelMode.values()) {
-            most = Math.max(most, mode.isVehicleOnLand() ? minutes[mode.ordinal()] + EXPECTED_MINUTES : 0);
+            most = Math.max(most, isHabit(mode) ? minutes[mode.ordinal()] + EXPECTED_MINUTES : 0);
         }
         double[] costs = new double[MODES];
         double[][] detours = new double[MODES][UsualModes.CLASSES];
         for (TravelMode mode : TravelMode.values()) {
             int m = mode.ordinal();
-            if (mode.isVehicleOnLand()) {
+            if (isHabit(mode)) {
                 costs[m] = HABIT * Math.min(3, -Math.log((minutes[m] + EXPECTED_MINUTES) / most));
             }
             for (int i = 0; i < UsualModes.CLASSES; i++) {

@@ -41,6 +41,10 @@ final class Decoder {
     /** A repeated position says little: a phone at rest does so, and one without reception. */
     private static final double REPEATED_AT_SPOT = 0.5;
 
+    /** A position that is repeated this many metres from a spot costs one more for each minute, up to a limit. */
+    private static final double ELSEWHERE = 200;
+
+    private static final double MOST_REPEATED_ELSEWHERE = 5;
     private static final double REPEATED_UNDER_WAY = 2.5;
     private static final double REPEATED_COARSE_UNDER_WAY = 1.5;
     private static final double STILL_UNDER_WAY = 2;
@@ -166,7 +170,14 @@ final class Decoder {
             }
         }
         double moving = track.motion(fix).isMoving() ? MOVING_AT_SPOT : 0;
-        return new Node(spot, best, least + moving + (track.isRepeated(fix) ? REPEATED_AT_SPOT : position(fix, away)));
+        return new Node(
+                spot, best, least + moving + (track.isRepeated(fix) ? rateRepeated(fix, away) : position(fix, away)));
+    }
+
+    /** The longer a phone repeats an accurate position, the less likely it is that its owner is somewhere else. */
+    private double rateRepeated(int fix, double away) {
+        boolean isElsewhere = !track.isCoarse(fix) && away > ELSEWHERE + 2 * track.sigma(fix);
+        return REPEATED_AT_SPOT + (isElsewhere ? Math.min(MOST_REPEATED_ELSEWHERE, pause / 60) : 0);
     }
 
     /** The cost of getting to a spot without a fix on the way. */

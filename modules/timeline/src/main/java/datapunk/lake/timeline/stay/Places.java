@@ -140,7 +140,9 @@ public final class Places {
         long away = before.spot() == visit.spot() ? AWAY_FROM_SPOT : AWAY_FROM_PLACE;
         return before.spot().place() == visit.spot().place()
                 && visit.start() - before.end() < away
-                && !Excursions.isRecorded(track, before.end(), visit.start());
+                && !(before.spot() == visit.spot()
+                        ? Excursions.isLoop(track, before.end(), visit.start())
+                        : Excursions.isRecorded(track, before.end(), visit.start()));
     }
 
     private static Stay stay(Visit visit, Track track) {

@@ -39,19 +39,21 @@ final class Strolls {
     private static final double SECONDS_PER_METRE = 7;
 
     private final Track track;
+    private final Track thin;
     private final List<Visit> visits;
     private final List<Visit> strolls = new ArrayList<>();
     private final Set<Run> brief = new HashSet<>();
 
-    private Strolls(Track track, List<Visit> visits) {
+    private Strolls(Track track, Track thin, List<Visit> visits) {
         this.track = track;
+        this.thin = thin;
         this.visits = visits;
     }
 
     /** The visits in order, with one for each stroll instead of its parts. */
     static List<Visit> merge(Track track, Track thin, List<Visit> visits) {
-        Strolls finder = new Strolls(track, visits);
-        finder.find(thin);
+        Strolls finder = new Strolls(track, thin, visits);
+        finder.find();
         List<Visit> merged = new ArrayList<>(visits);
         for (Visit stroll : finder.strolls) {
             Visit whole = stroll;
@@ -72,7 +74,7 @@ final class Strolls {
         return merged;
     }
 
-    private void find(Track thin) {
+    private void find() {
         List<Run> stops = new ArrayList<>();
         int next = 0;
         boolean isInterrupted = false;
@@ -150,8 +152,9 @@ final class Strolls {
             }
         }
         if (best > 0) {
-            if (!Excursions.isRecorded(
-                    track, stops.get(bestFirst).start(), stops.get(bestEnd - 1).end())) {
+            long start = stops.get(bestFirst).start();
+            long end = stops.get(bestEnd - 1).end();
+            if (!Excursions.isRecorded(track, start, end) && !Excursions.isSteady(thin, start, end, LARGEST_RADIUS)) {
                 add(stops.subList(bestFirst, bestEnd));
             }
             choose(stops.subList(0, bestFirst));
