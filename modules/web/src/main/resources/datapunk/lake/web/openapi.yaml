@@ -2280,6 +2280,34 @@ paths:
               schema: {$ref: '#/components/schemas/Notes'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/moves/similar:
+    get:
+      tags: [life]
+      operationId: similarMoves
+      x-access: member
+      summary: List the moves that resemble a given one, to correct their modes together.
+      description: |
+        The given move is the one whose middle lies in the period. Several count as one, and must have the same mode.
+        A similar move has the same mode and detail, the same ends in either direction, and a similar length and duration.
+        Corrected and added moves are left out. Ask before you correct the given move.
+      parameters:
+        - {name: from, in: query, required: true, description: The start of the move., schema: {type: string}, example: '2019-10-12T08:30:00Z'}
+        - {name: to, in: query, required: true, description: The end of the move., schema: {type: string}, example: '2019-10-12T09:00:00Z'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The similar moves, the nearest in time first. There are none if the period has no move.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SimilarMoves'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/outliers:
     get:
       tags: [life]
@@ -2404,6 +2432,7 @@ paths:
       summary: Undo a correction.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+        - {name: batch, in: query, description: Also undo the corrections that were saved in the same request., schema: {type: boolean, default: false}}
       responses:
         '204': {description: The correction was undone.}
         default: {$ref: '#/components/responses/Problem'}
@@ -7325,6 +7354,25 @@ components:
           properties: {subject: {type: string, enum: [place]}, lon: {type: number}, lat: {type: number}}
         - required: [subject, first_day, last_day]
           properties: {subject: {type: string, enum: [trip]}, first_day: {type: string, format: date}, last_day: {type: string, format: date}}
+    SimilarMoves:
+      type: object
+      examples:
+        - {"moves": [{"start": "2019-10-13T08:30:00Z", "end": "2019-10-13T09:00:00Z", "metres": 2127, "town": "Kamakura", "zone": "Asia/Tokyo"}], "total": 1, "generation": 7}
+      required: [moves, total, generation]
+      properties:
+        moves:
+          type: array
+          items:
+            type: object
+            required: [start, end, metres, town, zone]
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              metres: {type: integer}
+              town: {type: string, description: The town at the start.}
+              zone: {type: string, description: The time zone at the start.}
+        total: {type: integer, description: 'The number of similar moves, including those beyond `limit`.'}
+        generation: {$ref: '#/components/schemas/WorkedOut'}
     Outliers:
       type: object
       examples:

@@ -60,6 +60,16 @@ public record EditClient(LakeClient lake) {
                 .toList();
     }
 
+    /** Lists the moves that resemble the one in a period. */
+    public JsonObject listSimilarMoves(String start, String end, int limit) {
+        return lake.send("GET", "/api/moves/similar?from=" + start + "&to=" + end + "&limit=" + limit, null);
+    }
+
+    /** Undoes a correction and those that were saved together with it. */
+    public void undoBatch(String id) {
+        lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id) + "?batch=true", null);
+    }
+
     /** Undoes a correction. */
     public void undo(String id) {
         lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id), null);

@@ -72,6 +72,7 @@ final class ReadCases {
             GET /api/stays?format=csv | {word}
             GET /api/stays?format=geojson | {word}
             GET /api/moves | {word}
+            GET /api/moves/similar?from=2019-04-04T07:00:00Z&to=2019-04-04T09:00:00Z | {town}
             GET /api/moves?format=gpx | {lon}
             GET /api/diary | {word}
             GET /api/unassigned | {year}-05-05

@@ -288,6 +288,19 @@ public interface Question extends BusMessage {
         }
     }
 
+    /** The moves that resemble the one in a period, so that a correction of its mode may apply to them too. */
+    record SimilarMoves(Owner owner, Period period, int limit) implements Question {
+        @Override
+        public Scope scope() {
+            return LifePart.SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "similar moves";
+        }
+    }
+
     /** A place with all its visits. @param id as {@code /api/places} gives it */
     record PlaceVisits(Owner owner, String id) implements Question {
         @Override

@@ -138,8 +138,17 @@ public final class StoreApi {
         }
     }
 
-    /** Asks to take a correction back. */
-    public record TakeBack(Owner owner, UUID id) implements BusMessage {}
+    /**
+     * Asks to take a correction back.
+     *
+     * @param isBatch whether the corrections that were saved together with it are taken back too
+     */
+    public record TakeBack(Owner owner, UUID id, boolean isBatch) implements BusMessage {
+        /** Asks to take back only this correction. */
+        public TakeBack(Owner owner, UUID id) {
+            this(owner, id, false);
+        }
+    }
 
     /** Asks to derive everything again. */
     public record Rebuild(Owner owner) implements BusMessage {}

@@ -23,6 +23,7 @@ import datapunk.lake.store.query.life.LifeAnswer;
 import datapunk.lake.store.query.life.OutlineAnswer;
 import datapunk.lake.store.query.life.OverviewAnswer;
 import datapunk.lake.store.query.life.PlaceAnswer;
+import datapunk.lake.store.query.life.SimilarMovesAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.vitals.VitalAnswers;
 import datapunk.lake.store.query.ways.WaysAnswer;
@@ -72,6 +73,7 @@ public final class QuestionHandler {
             entry(Question.Overview.class, OverviewAnswer::of),
             entry(Question.Outline.class, OutlineAnswer::write),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),
+            entry(Question.SimilarMoves.class, SimilarMovesAnswer::list),
             entry(Question.GeofenceHistory.class, VisitHistory::read),
             entry(Question.Life.class, LifeAnswer::of));
 

@@ -304,15 +304,24 @@ public final class StoreWriter implements AutoCloseable {
     public Corrected takeBack(StoreApi.TakeBack takeBack) throws SQLException {
         return writeConnections.transaction(c -> {
             int shard = takeBack.owner().shard();
-            Correction gone = timeline.remove(c, shard, takeBack.id())
-                    .orElseThrow(() -> Fault.user(
-                                    "correction-unknown",
-                                    "Correction not found. List corrections with GET /api/corrections.")
-                            .exception());
-            if (gone instanceof Delete) {
-                new Statements(c, StoreWriter.class).update("deletion_taken_back", shard);
+            var statements = new Statements(c, StoreWriter.class);
+            List<UUID> ids = takeBack.isBatch()
+                    ? statements.queryList("correction_batch", UUID.class, shard, takeBack.id())
+                    : List.of(takeBack.id());
+            List<Correction> gone = new ArrayList<>();
+            for (UUID id : ids) {
+                timeline.remove(c, shard, id).ifPresent(gone::add);
             }
-            return new Corrected(List.of(takeBack.id()), Optional.empty(), follow(c, takeBack.owner(), List.of(gone)));
+            if (gone.isEmpty()) {
+                throw Fault.user(
+                                "correction-unknown",
+                                "Correction not found. List corrections with GET /api/corrections.")
+                        .exception();
+            }
+            if (gone.stream().anyMatch(Delete.class::isInstance)) {
+                statements.update("deletion_taken_back", shard);
+            }
+            return new Corrected(ids, Optional.empty(), follow(c, takeBack.owner(), gone));
         });
     }
 

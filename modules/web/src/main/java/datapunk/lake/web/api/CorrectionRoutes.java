@@ -83,7 +83,8 @@ public final class CorrectionRoutes {
         var unknown =
                 Fault.user("correction-unknown", "Correction not found. List corrections with GET /api/corrections.");
         UUID id = Params.readId(ctx, unknown::exception);
-        bus.ask(StoreApi.TAKE_BACK, new StoreApi.TakeBack(Caller.of(ctx).owner(), id))
+        boolean isBatch = new Params(ctx.queryParams()).flag("batch", false);
+        bus.ask(StoreApi.TAKE_BACK, new StoreApi.TakeBack(Caller.of(ctx).owner(), id, isBatch))
                 .onSuccess(done -> ctx.response().setStatusCode(204).end())
                 .onFailure(ctx::fail);
     }

@@ -55,6 +55,7 @@ public final class QuestionRoutes {
             new Route("/api/vitals/sleep", QuestionRoutes::sleep),
             new Route("/api/life", (owner, params) -> new Question.Overview(owner, Optional.of(params.zone()))),
             new Route("/api/places/:id", QuestionRoutes::place),
+            new Route("/api/moves/similar", QuestionRoutes::parseSimilarMoves),
             life(LifePart.STAYS),
             life(LifePart.MOVES),
             life(LifePart.DIARY),
@@ -191,6 +192,15 @@ public final class QuestionRoutes {
             throw Params.malformed("id", "must be an ID from /api/places.");
         }
         return new Question.PlaceVisits(owner, id);
+    }
+
+    private static Question parseSimilarMoves(Owner owner, Params params) {
+        for (String name : List.of("from", "to")) {
+            if (params.text(name).isEmpty()) {
+                throw Params.malformed(name, "is required. Set from and to to the times of a move.");
+            }
+        }
+        return new Question.SimilarMoves(owner, PeriodParser.of(params), limit(params));
     }
 
     private static Question day(Owner owner, Params params) {

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             NoteCommand.class,
             ModesCommand.class,
+            SetModeCommand.class,
             ProfilesCommand.class,
             PhotoEditCommand.class,
             PlaceNameCommand.class,
@@ -65,10 +66,16 @@ public final class EditCommand implements Runnable {
     @Command(name = "undo", description = "Undo a correction.")
     void undo(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "ID", description = "Correction ID, as shown by edit list.") String id) {
+            @Parameters(paramLabel = "ID", description = "Correction ID, as shown by edit list.") String id,
+            @Option(names = "--batch", description = "Also undo the corrections that were saved together with it.")
+                    boolean isBatch) {
         try (var lake = options.requireRunning()) {
-            new EditClient(lake).undo(id);
-            options.terminal().say("Correction undone.");
+            if (isBatch) {
+                new EditClient(lake).undoBatch(id);
+            } else {
+                new EditClient(lake).undo(id);
+            }
+            options.terminal().say(isBatch ? "Corrections undone." : "Correction undone.");
             if (options.json) {
                 System.out.println(JsonObject.of("undone", id).encode());
             }
