@@ -26,9 +26,10 @@
     active: boolean
     onfocus: () => void
     testid: string
+    help?: string
   }
   /** Chooses a known place by name, or a position by its coordinates. */
-  let { label, placeholder, text = $bindable(), value = $bindable(), active, onfocus, testid }: Props = $props()
+  let { label, placeholder, text = $bindable(), value = $bindable(), active, onfocus, testid, help = w.edit.add.placeHelp }: Props = $props()
 
   const MOST = 4
   let input: HTMLInputElement
@@ -53,7 +54,7 @@
       <button type="button" onclick={() => choose({ at: [place.lon, place.lat], name: place.name })}><span>{place.name} <span class="dim">{w.places.visits(place.visits)}</span></span></button>
     {/each}
   </div>
-  <p class="small dim">{w.edit.add.placeHelp}</p>
+  <p class="small dim">{help}</p>
 {/if}
 
 <style>

@@ -1,6 +1,6 @@
 import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
-import { clock, type DayNumber, dayOf } from '../words/format'
+import { clock, type DayNumber, dayOf, longDay } from '../words/format'
 import { distance } from './geo'
 import { ME } from './people'
 import { sourceName } from './sources'
@@ -38,6 +38,15 @@ function placeAt(c: Correction, places: Place[]): Place | undefined {
     if (d < metres) [best, metres] = [place, d]
   }
   return best
+}
+
+const readDays = (c: Correction): Told['days'] => (c.first_day && c.last_day ? { from: dayOf(c.first_day), to: dayOf(c.last_day) } : undefined)
+
+/** The place of a home, with its period if that is open at one end. */
+function describeHome(c: Correction, place: Place | undefined): string {
+  const name = place?.name ?? `${c.lat}, ${c.lon}`
+  const day = c.first_day ?? c.last_day
+  return !day || readDays(c) ? name : `${name}, ${w.lifeEdits[c.first_day ? 'since' : 'until'](longDay(dayOf(day)))}`
 }
 
 /** Says a correction in one sentence. @param device gives the name of a device */
@@ -78,6 +87,12 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
       const people = [String(c['person']), String(c['other'])].filter((id) => id !== ME)
       return { text: (c['person'] === ME ? w.people.own : w.people).listed[c.kind], people }
     }
+    case 'set-home':
+    case 'dismiss-home': return { text: w.lifeEdits.listed[c.kind], quote: describeHome(c, place), days: readDays(c) }
+    case 'name-trip':
+    case 'add-trip':
+    case 'merge-trips':
+    case 'dismiss-trip': return { text: c.name === '' ? w.lifeEdits.titleRemoved : w.lifeEdits.listed[c.kind], quote: c.name ?? '', days: readDays(c) }
     default: return { text: say.unknown }
   }
 }

@@ -6,6 +6,8 @@ export const UNKNOWN = -1
 
 /** Nights away from home that follow each other. `from` is the day one left, `to` the day one came back. */
 export interface Trip {
+  /** The user's own title. */
+  name?: string
   from: DayNumber
   to: DayNumber
   nights: number
@@ -35,6 +37,7 @@ export class Life {
   readonly #nights: Int16Array
   readonly #others: Uint8Array
   readonly #lastSeen: Uint8Array
+  readonly #transit: Uint8Array
   readonly #homeOf: Int16Array
   readonly #tripOf: Int16Array
 
@@ -52,19 +55,20 @@ export class Life {
     this.homes = overview.homes.map((h) => ({ from: dayOf(h.from), to: dayOf(h.to), town: h.town, place: h.place }))
     this.#lastSeen = new Uint8Array(overview.days)
     for (const [first, days] of overview.last_seen ?? []) this.#lastSeen.fill(1, first, first + days)
+    this.#transit = new Uint8Array(overview.days)
+    for (const [first, days] of overview.transit ?? []) this.#transit.fill(1, first, first + days)
     this.#others = new Uint8Array(overview.days)
     for (const [first, days] of overview.other_days ?? []) this.#others.fill(1, first, first + days)
     this.years = shownYears(yearOf(this.first), yearOf(this.last), new Set(overview.other_days ? overview.years.map((y) => y.year) : []))
     this.#homeOf = new Int16Array(overview.days).fill(UNKNOWN)
-    for (const h of this.homes) this.#homeOf.fill(h.town, h.from - this.first, h.to - this.first + 1)
+    for (const h of this.homes) this.#homeOf.fill(h.town, Math.max(0, h.from - this.first), Math.max(0, h.to - this.first + 1))
     this.#tripOf = new Int16Array(overview.days).fill(-1)
     this.trips = overview.trips.map((t, i) => {
       const [from, to] = [dayOf(t.from), dayOf(t.to)]
-      this.#tripOf.fill(i, from - this.first, to - this.first)
+      this.#tripOf.fill(i, from - this.first, Math.max(to, from + 1) - this.first)
       const slept = this.#stops(from, to)
       const stops = slept.length ? slept : t.stops.map(([town, nights]) => ({ town, nights }))
-      const nights = stops.reduce((sum, s) => sum + s.nights, 0)
-      return { from, to, nights, stops: stops.filter((s) => s.town !== UNKNOWN), start: this.home(Math.max(this.first, from)), end: this.home(Math.min(this.last, to)) }
+      return { ...(t.name && { name: t.name }), from, to, nights: t.nights, stops: stops.filter((s) => s.town !== UNKNOWN), start: this.home(Math.max(this.first, from)), end: this.home(Math.min(this.last, to)) }
     })
   }
 
@@ -73,7 +77,7 @@ export class Life {
     const stops: Trip['stops'] = []
     for (let day = from; day < to; day++) {
       const town = this.night(day)
-      if (town !== UNKNOWN && !this.isAway(day)) continue
+      if (this.isInTransit(day) || (town !== UNKNOWN && !this.isAway(day))) continue
       const last = stops.at(-1)
       if (last?.town === town) last.nights++
       else stops.push({ town, nights: 1 })
@@ -122,9 +126,14 @@ export class Life {
     return this.#nights[day - this.first] ?? UNKNOWN
   }
 
-  /** Whether the night after a day is known. If not, `night` is the town where one was last seen on that day. */
+  /** Whether the night after a day was spent travelling. `night` is then the town that one came to. */
+  isInTransit(day: DayNumber): boolean {
+    return !!this.#transit[day - this.first]
+  }
+
+  /** Whether the night after a day was spent in the town of `night`, and one was not only last seen or heading there. */
   slept(day: DayNumber): boolean {
-    return this.night(day) !== UNKNOWN && !this.#lastSeen[day - this.first]
+    return this.night(day) !== UNKNOWN && !this.#lastSeen[day - this.first] && !this.isInTransit(day)
   }
 
   /** The id of the place that was home. */
@@ -146,9 +155,14 @@ export class Life {
     return this.trips[this.#tripOf[day - this.first] ?? -1]
   }
 
+  /** The trip that a link means. It has the first day of the trip, which may since have been merged or have shifted. */
+  findLinkedTrip(day: DayNumber): Trip | undefined {
+    return this.trip(day) ?? this.trips.find((t) => t.to === day) ?? this.trip(day + 1)
+  }
+
   /** The trips of which at least one night lies in a period. */
   tripsIn(p: Period): Trip[] {
-    return this.trips.filter((t) => t.from <= p.to && t.to > p.from)
+    return this.trips.filter((t) => t.from <= p.to && (t.to > p.from || t.from === p.from))
   }
 
   /** Number of nights in each town, the town with most of them first. */

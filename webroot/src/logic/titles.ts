@@ -25,8 +25,9 @@ export function townsOf(t: Trip): number[] {
   return [...nights].sort((a, b) => b[1] - a[1]).map(([town]) => town)
 }
 
-/** A trip in a few words: its towns, or its countries if there are too many. */
+/** A trip in a few words: the user's title, its towns, or its countries if there are too many. */
 export function tripTitle(life: Life, t: Trip): string {
+  if (t.name || !t.stops.length) return t.name ?? w.lifeEdits.untitled
   const towns = townsOf(t).map((i) => life.towns[i]).filter((town) => town !== undefined)
   if (towns.length <= MOST_TOWNS) return towns.map((town) => town.name || w.atSea).join(', ') || w.atSea
   return [...new Set(towns.map((town) => country(town.country)))].slice(0, MOST_TOWNS).join(', ')

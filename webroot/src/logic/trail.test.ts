@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { dayOf, isoOf } from '../words/format'
-import { UNKNOWN } from './life'
+import { Life, UNKNOWN } from './life'
 import { BOLOGNA, diaryOf, lifeOf, moveOf, ROME, stayOf, UTRECHT } from './lives'
 import { partsOf } from './story'
 import { metresByMode, stopsOf } from './trail'
+import { yearSentence } from './year'
 
 const told = (...nights: [number, number][]) => {
   const life = lifeOf('2020-05-01', nights)
@@ -45,3 +46,16 @@ test('each town says how one came there: by the longest way of the first day', (
 })
 
 test('ways are added up by means, the longest first', () => expect(metresByMode(partsOf(travel))).toEqual([['plane', 1.3e6], ['train', 75_000]]))
+
+test('a journey includes its connecting flight, and its night belongs to no town', () => {
+  const life = new Life({ ...lifeOf('2020-05-01', [[UTRECHT, 3], [ROME, 4], [UTRECHT, 3]]).overview, transit: [[3, 1]] })
+  const first = moveOf('2020-05-04T18:00:00Z', '2020-05-05T06:00:00Z', 'plane', 9e6)
+  const days = [
+    diaryOf('2020-05-04', '2020-05-04T00:00:00Z', '2020-05-05T00:00:00Z', [], [first]),
+    diaryOf('2020-05-05', '2020-05-05T00:00:00Z', '2020-05-06T00:00:00Z', [], [first, moveOf('2020-05-05T09:00:00Z', '2020-05-05T19:00:00Z', 'plane', 8e6)]),
+    diaryOf('2020-05-06', '2020-05-06T00:00:00Z', '2020-05-07T00:00:00Z', [], [moveOf('2020-05-06T09:00:00Z', '2020-05-06T10:00:00Z', 'plane', 1e5)]),
+  ]
+  expect(life.trips.flatMap((t) => stopsOf(life, t, days))[0]).toMatchObject({ nights: 3, transit: 1, arrival: { milliseconds: 25 * 3_600_000 } })
+  expect(life.trips[0]?.nights).toBe(4)
+  expect(yearSentence(life, 2020)).toMatch(/(3|three) nights in \*Rome/i)
+})

@@ -79,6 +79,7 @@
     if (!town) return [w.life.nothingRecorded]
     const km = life.km[at - life.first] ?? 0
     const travelled = km >= 1 ? [distanceText(km * 1000)] : []
+    if (life.isInTransit(at)) return [w.lifeEdits.transit(1), ...travelled]
     if (!life.slept(at)) return [w.life.lastSeen, ...travelled]
     if (!life.isAway(at)) return [w.life.atHome, ...travelled]
     const home = life.towns[life.home(at)]

@@ -6,17 +6,16 @@
   import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
   import { kindCounts, moveAlbumsToMedia } from '../logic/kinds'
-  import { yearOf } from '../logic/life'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
   import SystemLinks from '../parts/SystemLinks.svelte'
-  import Town from '../parts/Town.svelte'
   import StatusText from '../parts/StatusText.svelte'
   import PasswordSettings from '../password/PasswordSettings.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
   import Export from '../settings/Export.svelte'
+  import Homes from '../settings/Homes.svelte'
   import Immich from '../settings/Immich.svelte'
   import Look from '../settings/Look.svelte'
   import Modes from '../settings/Modes.svelte'
@@ -75,19 +74,6 @@
     }),
   )
 
-  /** Homes that follow each other in the same town are one. */
-  const homes = $derived.by(() => {
-    const all: { town: number; from: number; to: number }[] = []
-    for (const h of life?.homes ?? []) {
-      const before = all.at(-1)
-      if (before?.town === h.town) before.to = h.to
-      else all.push({ ...h })
-    }
-    return all.flatMap((h) => {
-      const town = life?.towns[h.town]
-      return town ? [{ town, years: s.years(yearOf(h.from), h.to >= (life?.lastLocated ?? Infinity) ? undefined : yearOf(h.to)) }] : []
-    })
-  })
   const held = $derived(lake.summary ? kindCounts(kinds.all, moveAlbumsToMedia({ ...lake.summary.features, fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.count) : [])
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
@@ -107,9 +93,7 @@
   <div class="columns">
     <div class="sections">
       <Look />
-      <Section title={s.homes} items={life === undefined ? undefined : homes} none={s.homesNone}>
-        {#snippet row(h)}<span><Town name={h.town.name} hue={h.town.hue} /> <span class="dim num">{h.years}</span></span>{/snippet}
-      </Section>
+      <Homes />
       <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
       <Section title={w.pages.sharing}>
         {#each [['sharing', w.sharing.links, w.sharing.teaser], ['zones', w.pages.zones, w.sharing.zones.teaser]] as [page, name, teaser] (page)}

@@ -4,6 +4,7 @@
   import type { DiaryDay } from '../api/types'
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
   import Notes from '../edit/Notes.svelte'
+  import TripActions from '../edit/TripActions.svelte'
   import TopPlays from '../listening/TopPlays.svelte'
   import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../words/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
@@ -24,7 +25,7 @@
   import { w } from '../words'
 
   const life = $derived(lake.life)
-  const trip = $derived(life && router.route.id ? life.trips.find((t) => t.from === dayOf(router.route.id ?? '')) : undefined)
+  const trip = $derived(life && router.route.id ? life.findLinkedTrip(dayOf(router.route.id)) : undefined)
   const index = $derived(trip && life ? life.trips.indexOf(trip) : -1)
   let days = $state.raw<DiaryDay[]>([])
   let shownTrip = $state.raw<typeof trip>()
@@ -101,6 +102,7 @@
       <h1>{tripTitle(life, trip)}</h1>
       <p class="lead">{w.trip.summary(trip.nights, new Set(towns.map((s) => s.town)).size, ways)}</p>
       {#if period && photos.value?.total}<p><a class="link" href={galleryHref(period)}>{w.entries.many.photo(photos.value.total)}</a></p>{/if}
+      <TripActions {life} {trip} />
       <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} />
       <ol class="trail" aria-label={w.trip.days}>
         {#each stops as stop (stop.days[0]?.day)}
@@ -108,6 +110,7 @@
             <div class="stop">
               <h2>{stop.isReturn ? w.trip.back : life.towns[stop.town]?.name || w.atSea}</h2>
               {#if !stop.isReturn}<span class="dim">{w.nights(stop.nights)}</span>{/if}
+              {#if stop.transit}<span class="dim">{stop.isReturn ? '' : '+ '}{w.lifeEdits.transit(stop.transit)}</span>{/if}
               {#if stop.arrival}<em class="dim">{stop.arrival.mode === 'plane' && stop.arrival.from ? w.trip.from(stop.arrival.from, spanText(stop.arrival.milliseconds)) : `${modeName(stop.arrival)}, ${spanText(stop.arrival.milliseconds)}`}</em>{/if}
             </div>
             {#each stop.days as d (d.day)}
@@ -122,7 +125,7 @@
       {#if period && shownTrip?.from === trip.from}<TopPlays scope={period} bounds={localBounds} />{/if}
     </Sheet>
   {:else if life}
-    <Sheet label={w.trip.unknown}><p class="above"></p><h1>{w.trip.unknown}</h1><p><a class="link" href="#/trips">{w.trip.all}</a></p></Sheet>
+    <Sheet label={w.trip.unknown}><p class="above"></p><h1>{w.trip.unknown}</h1><p><a class="link" href="#/trips">{w.trip.all}</a></p>{#if router.route.id && life.has(dayOf(router.route.id))}<p><a class="link" href={href('day', router.route.id)}>{w.lifeEdits.openDay}</a></p>{/if}</Sheet>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
     {#if width && stops.length}<MapView {scene} start={view} subject={bounds && shownTrip?.from} label={w.trip.map} events={{ idle: (is) => (idle = is) }}>{#snippet overlay(drawn)}{#if period && photos.value?.total}<PhotoLayer filter={period} view={drawn} />{/if}{/snippet}</MapView>{/if}
@@ -132,6 +135,7 @@
 <style>
   h1 {
     margin-bottom: var(--s8);
+    overflow-wrap: anywhere;
   }
 
   .trail {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import AddTrip from '../edit/AddTrip.svelte'
   import { journeys, townDiscs } from '../life/scene'
   import { isoOf } from '../words/format'
   import { boundsOf, distance, type LonLat, viewOf } from '../logic/geo'
@@ -21,7 +22,7 @@
   let idle = $state(false)
 
   const at = (l: Life, town: number): LonLat => [l.towns[town]?.lon ?? 0, l.towns[town]?.lat ?? 0]
-  const reach = (l: Life, t: Trip): number => Math.max(0, ...t.stops.map((s) => distance(at(l, t.start), at(l, s.town))))
+  const reach = (l: Life, t: Trip): number => Math.max(0, ...t.stops.map((s) => (l.towns[t.start] ? distance(at(l, t.start), at(l, s.town)) : 0)))
 
   const sorted = $derived.by((): { title: string; trips: Trip[] }[] => {
     if (!life) return []
@@ -50,6 +51,7 @@
       {#if life?.trips.length}<SortBy label={w.trips.sort} bind:value={sort} options={{ newest: w.trips.newest, longest: w.trips.longest, farthest: w.trips.farthest }} />{/if}
     </p>
     <h1>{w.pages.trips}</h1>
+    {#if life?.hasTimeline}<AddTrip />{/if}
     {#each sorted as group (group.title)}
       {#if group.title}<h2>{group.title}</h2>{/if}
       <ol class="rows">

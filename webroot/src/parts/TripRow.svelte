@@ -26,6 +26,14 @@
     gap: var(--s8);
   }
 
+  b {
+    overflow-wrap: anywhere;
+  }
+
+  .num {
+    flex: none;
+  }
+
   .strip {
     justify-content: flex-start;
     align-items: center;

@@ -1,0 +1,61 @@
+<script lang="ts">
+  import type { Life, Trip } from '../logic/life'
+  import { tripTitle } from '../logic/titles'
+  import { correct } from '../state/corrections.svelte'
+  import { router } from '../state/router.svelte'
+  import { w } from '../words'
+  import { dayRange, isoOf } from '../words/format'
+  import EditDialog from './EditDialog.svelte'
+
+  /** Renames a trip, merges it with a neighbour, or dismisses it. */
+  let { life, trip }: { life: Life; trip: Trip } = $props()
+  const s = w.lifeEdits
+  let shown = $state<'rename' | 'merge' | undefined>()
+  let name = $state('')
+  let choice = $state(0)
+
+  const countDaysTo = (other: Trip) => Math.max(other.from - trip.to, trip.from - other.to)
+  const neighbours = $derived([-1, 1].flatMap((step) => life.trips[life.trips.indexOf(trip) + step] ?? []).sort((a, b) => countDaysTo(a) - countDaysTo(b)))
+  const spanDays = (other = trip) => ({ first_day: isoOf(Math.min(trip.from, other.from)), last_day: isoOf(Math.max(trip.to, other.to)) })
+  const onclose = () => (shown = undefined)
+
+  function open(dialog: typeof shown) {
+    name = trip.name ?? ''
+    choice = 0
+    shown = dialog
+  }
+
+  function dismiss() {
+    void correct([{ kind: 'dismiss-trip', ...spanDays() }], s.dismissed)
+    router.navigate({ page: 'trips' })
+  }
+</script>
+
+<p>
+  <button class="link" onclick={() => open('rename')}>{s.rename}</button>
+  {#if neighbours.length}<button class="link" onclick={() => open('merge')}>{s.merge}</button>{/if}
+  <button class="link" onclick={dismiss}>{s.dismiss}</button>
+</p>
+{#if shown === 'rename'}
+  <EditDialog title={s.rename} hint={s.titleHint} corrections={name.trim() === (trip.name ?? '') ? [] : [{ kind: 'name-trip', ...spanDays(), name: name.trim() }]} done={s.renamed} {onclose}>
+    <label><span class="small dim">{s.title}</span><input class="input" maxlength="200" bind:value={name} /></label>
+  </EditDialog>
+{:else if shown === 'merge'}
+  <EditDialog title={s.merge} hint={s.mergeHint} corrections={[{ kind: 'merge-trips', ...spanDays(neighbours[choice]) }]} done={s.merged} {onclose}>
+    <label>
+      <span class="small dim">{s.mergeWith}</span>
+      <select class="input" bind:value={choice}>
+        {#each neighbours as other, i (i)}<option value={i}>{tripTitle(life, other)}, {dayRange(other.from, other.to)}</option>{/each}
+      </select>
+    </label>
+  </EditDialog>
+{/if}
+
+<style>
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s4) var(--s16);
+    margin: var(--s8) 0;
+  }
+</style>
