@@ -113,9 +113,6 @@ public final class LifeAnswer {
             out.writeStringField("first_day", life.dateOf(trip.start()).toString());
             out.writeStringField("last_day", life.dateOf(trip.end()).toString());
             out.writeNumberField("nights", trip.nights());
-            if (!trip.name().isEmpty()) {
-                out.writeStringField("name", trip.name());
-            }
             out.writeArrayFieldStart("towns");
             for (Trip.Stop stop : trip.stops()) {
                 out.writeStartObject();
@@ -124,6 +121,10 @@ public final class LifeAnswer {
                 out.writeEndObject();
             }
             out.writeEndArray();
+            // It comes last, so that the other CSV columns keep their positions.
+            if (!trip.name().isEmpty()) {
+                out.writeStringField("name", trip.name());
+            }
         });
     }
 
