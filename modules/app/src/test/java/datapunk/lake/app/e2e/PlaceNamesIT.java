@@ -45,7 +45,8 @@ class PlaceNamesIT {
         Files.copy(
                 TownLife.MAP,
                 Files.createDirectories(folder.resolve("data/maps")).resolve("town.pmtiles"));
-        lake = LakeUnderTest.withSettings(LakeUnderTest.newDatabase(), folder.resolve("data"), Map.of());
+        lake = LakeUnderTest.withSettings(
+                LakeUnderTest.newDatabase(), folder.resolve("data"), Map.of("LAKE_SEARCH_MEANING", "true"));
         owner = new GeofenceAccount(lake, 1, lake.token());
         lake.load(TownLife.write(folder.resolve("life")));
         awaitLabels();

@@ -169,7 +169,10 @@ public final class Search {
             return new Plan(mode, MatchNoDocsQuery.INSTANCE, Fusion.NONE, Optional.empty());
         }
         var byWords = new Plan(Mode.WORDS, words.matches(), Fusion.NONE, Optional.empty());
-        if (mode == Mode.WORDS || text.isBlank()) {
+        // Places are not embedded, so the records that mention a category would outrank its places.
+        boolean isCategory =
+                request.mode().isEmpty() && original.isEmpty() && matcher.exists(WordQuery.matchCategory(parsed));
+        if (mode == Mode.WORDS || text.isBlank() || isCategory) {
             return byWords;
         }
         var meaning = new Meaning(vectors, embedder, matcher);

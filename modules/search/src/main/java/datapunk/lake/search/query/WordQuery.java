@@ -94,8 +94,8 @@ final class WordQuery {
         List<Word> telling = words.stream().filter(word -> !isStopWord(word)).toList();
         if (showsPlaces && telling.size() <= SHORT_QUERY_WORDS) {
             addAreas(words);
-            var category = new TermQuery(new Term(Documents.LABELS, PlaceCategories.toLabel(query.meaning())));
-            optional.add(new BoostQuery(new ConstantScoreQuery(category), CATEGORY_SCORE));
+
+            optional.add(new BoostQuery(new ConstantScoreQuery(matchCategory(query)), CATEGORY_SCORE));
         }
         for (Word word : telling.isEmpty() ? words : telling) {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
@@ -105,6 +105,11 @@ final class WordQuery {
     /** The records that have the words of a text in a field, in this order. */
     static Query phrase(String field, String text) {
         return new PhraseQuery(field, Tokens.sequence(text).toArray(String[]::new));
+    }
+
+    /** Matches the places of the category that the whole text names. */
+    static Query matchCategory(ParsedQuery query) {
+        return new TermQuery(new Term(Documents.LABELS, PlaceCategories.toLabel(query.meaning())));
     }
 
     /** The photos whose own position is in the area with this normalised name. */
