@@ -58,7 +58,10 @@
     width: 100%;
     min-height: var(--control);
     padding: var(--s4);
+    border: 0;
     border-top: 1px solid var(--line);
+    background: none;
+    cursor: pointer;
     text-align: start;
     overflow-wrap: anywhere;
   }

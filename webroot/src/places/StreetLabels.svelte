@@ -67,10 +67,11 @@
     display: grid;
     justify-items: start;
     gap: var(--s8);
-    margin-top: var(--s12);
+    padding: var(--s8) var(--s12);
   }
 
   .card {
+    margin-top: var(--s12);
     padding: var(--s12) var(--s16);
   }
 </style>

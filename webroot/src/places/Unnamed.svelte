@@ -33,7 +33,7 @@
     {#if isOpen}
       <form onsubmit={save}>
         {#each unnamed as p (p.id)}
-          <label><span>{p.name} <span class="dim">{p.street ? `${p.town}, ` : ''}{w.places.visits(p.visits)}</span></span><input class="input" bind:value={names[p.id]} maxlength="200" aria-label={w.places.nameLabel} onfocus={() => { current = p.id; onpoint(p) }} /></label>
+          <label><span>{p.name} <span class="dim">{p.street && p.name.startsWith(p.street) ? `${p.town}, ` : ''}{w.places.visits(p.visits)}</span></span><input class="input" bind:value={names[p.id]} maxlength="200" aria-label={w.places.nameLabel} onfocus={() => { current = p.id; onpoint(p) }} /></label>
           {#if current === p.id}<NameSuggestions place={p} onsaved={() => (current = '')} />{/if}
         {/each}
         <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => (isOpen = false)}>{w.cancel}</button></div>

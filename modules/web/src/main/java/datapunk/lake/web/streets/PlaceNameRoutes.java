@@ -88,6 +88,10 @@ public final class PlaceNameRoutes {
         return bus.ask(PlaceNameApi.LIST_PENDING, new PlaceNameApi.ListPending(owner, allowed.computeVersion()))
                 .map(found -> {
                     int pending = allowed.isEmpty() ? 0 : found.places().size();
+                    if (pending > 0 && labels.findProblem(owner).isEmpty()) {
+                        // The places may have come without a change, as when the account moves here.
+                        labels.request(owner);
+                    }
                     return new LabelStatus(
                             found.unnamed(),
                             found.labelled(),
