@@ -122,6 +122,9 @@ record Belongings(Account member, TestDatabase database) {
         member.put("correction", member.own("POST /api/corrections", """
                 {'corrections':[{'kind':'set-note','subject':'day','date':'2019-04-02','text':'Ramen at {word}'},
                  {'kind':'name-place','lon':{lon},'lat':{lat},'name':'Home of {word}'}]}""").at("/ids/0"));
+        member.put("batch", member.own("POST /api/corrections", """
+                {'corrections':[{'kind':'set-note','subject':'day','date':'2019-04-13','text':'Rain'},
+                 {'kind':'set-note','subject':'day','date':'2019-04-14','text':'Sun'}]}""").at("/ids/0"));
         member.put("hidden", entry(member, "{year}-05-05", "Birthday"));
         member.own("POST /api/items/hide", "{'ids':['{hidden}']}");
     }

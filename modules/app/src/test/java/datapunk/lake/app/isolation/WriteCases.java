@@ -154,6 +154,7 @@ final class WriteCases {
                 "{'corrections':[{'kind':'link-person','person':'holm@example.org','other':'photos:Ida'}]}",
                 "correction");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
+        add(BY_ID, "DELETE /api/corrections/{batch}?batch=true", "", "correction");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
         add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
         add(BY_ID, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");
