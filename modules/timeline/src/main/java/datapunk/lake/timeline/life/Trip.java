@@ -38,7 +38,11 @@ public record Trip(long start, long end, int nights, List<Stop> stops, String na
         List<Trip> trips = new ArrayList<>();
         List<Night> away = new ArrayList<>();
         for (Night night : nights) {
-            boolean isAway = isAway(homes, night.date(), night.stay());
+            // The night before a move belongs to the old home.
+            boolean isAway = isAway(homes, night.date(), night.stay())
+                    && home(homes, night.date().minusDays(1))
+                            .filter(old -> metres(old, night.stay()) <= HOME_REGION)
+                            .isEmpty();
             boolean follows = !away.isEmpty()
                     && !night.date().isAfter(away.getLast().date().plusDays(1 + UNKNOWN_NIGHTS));
             if (!away.isEmpty() && !(isAway && follows)) {

@@ -24,6 +24,7 @@ import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.model.correction.NoteSubject;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
@@ -50,6 +51,12 @@ class CorrectionJsonTest {
                 new CarryDevice(5, 9, "google.records", "a1"),
                 new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9)), Optional.of("")),
                 new Delete(5, 9),
+                new Correction.SetHome(DateRange.ALWAYS, 1, 2),
+                new Correction.DismissHome(DateRange.ALWAYS, 1, 2),
+                new Correction.NameTrip(DateRange.ALWAYS, ""),
+                new Correction.AddTrip(DateRange.ALWAYS, "Rome"),
+                new Correction.MergeTrips(DateRange.ALWAYS),
+                new Correction.DismissTrip(DateRange.ALWAYS),
                 new DisableMode("ferry"),
                 new Correction.LinkPerson("me", "whatsapp:Ida Brandt", false),
                 new ChoosePlays(List.of("Ada"), true),
