@@ -108,6 +108,8 @@ export const correct = async (corrections: Correction[]): Promise<string[]> =>
   ((await (await postJson('/api/corrections', { corrections })).json()) as ResponseOf<'/api/corrections', 'post'>).ids
 
 export const takeBack = (id: string) => send(`/api/corrections/${id}`, { method: 'DELETE' })
+/** Takes back a correction and those that were saved together with it. */
+export const takeBackBatch = (id: string) => send(`/api/corrections/${id}?batch=true`, { method: 'DELETE' })
 
 export const imports = () => getJson<ImportList>('/api/imports')
 /** The imports with files that this version of the lake may read better. */

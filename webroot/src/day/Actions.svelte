@@ -13,6 +13,7 @@
   import { untrack } from 'svelte'
   import NameSuggestions from '../places/NameSuggestions.svelte'
   import { corrections, type MadeCorrection } from '../api/settings'
+  import { listSimilarMoves, type SimilarMoves as Similar } from '../api/similar-moves'
   import type { Correction, Move } from '../api/types'
   import { clock, count, distanceText, spanText } from '../words/format'
   import { distance, type LonLat } from '../logic/geo'
@@ -26,6 +27,7 @@
   import { modeName } from '../logic/titles'
   import { w } from '../words'
   import DeleteForm from './DeleteForm.svelte'
+  import SimilarMoves from './SimilarMoves.svelte'
   import TimeHandles from './TimeHandles.svelte'
 
   interface Props {
@@ -40,7 +42,7 @@
   /** What one can do with a stay or a way. Each action says what it changes before it does. */
   let { part, parts, picked, picks = $bindable(), onclose }: Props = $props()
 
-  type Form = 'menu' | 'rename' | 'place' | 'times' | 'mode' | 'merge' | 'split' | 'why' | 'hide' | 'delete'
+  type Form = 'menu' | 'rename' | 'place' | 'times' | 'mode' | 'similar' | 'merge' | 'split' | 'why' | 'hide' | 'delete'
   const NEAR = 6
   /** In metres. */
   const SAME_PLACE = 50
@@ -113,6 +115,20 @@
   async function send(correction: Correction, said: string) {
     busy = true
     if (await correct([correction], said)) onclose()
+    busy = false
+  }
+
+  let similar = $state.raw<Similar>()
+  /** Similar moves are listed first, while this one still has their mode. */
+  async function setMode() {
+    busy = true
+    const correction: Correction = { kind: 'set-mode', at, ...mode, within }
+    const chosen = modeName(mode)
+    similar = chosen === title ? undefined : await listSimilarMoves(instant(whole.from), instant(whole.to)).catch((e: unknown) => void lake.report(e))
+    if (await correct([correction], w.fix.moded(chosen))) {
+      if (similar?.total) form = 'similar'
+      else onclose()
+    }
     busy = false
   }
 
@@ -202,8 +218,10 @@
         {@render buttons(w.fix.doMerge, () => void send({ kind: 'merge-stays', first: at, last: instant(next.from + (next.to - next.from) / 2) }, w.fix.merged(title)))}
       {:else if form === 'mode'}
         <h2>{w.fix.mode}</h2>
-        <div class="modes">{#each MODE_CHOICES as m (m)}<button type="button" class="chip" aria-pressed={modeName(mode) === modeName(m)} onclick={() => (mode = m)}>{modeName(m)}</button>{/each}</div>
-        {@render buttons(w.save, () => void send({ kind: 'set-mode', at, ...mode, within }, w.fix.moded(modeName(mode))))}
+        <div class="modes">{#each MODE_CHOICES as m (m)}<button type="button" class="chip" disabled={busy} aria-pressed={modeName(mode) === modeName(m)} onclick={() => (mode = m)}>{modeName(m)}</button>{/each}</div>
+        {@render buttons(w.save, () => void setMode())}
+      {:else if form === 'similar' && similar}
+        <SimilarMoves {similar} before={title} {mode} {onclose} />
       {:else if form === 'why'}
         {@const told = part.kind === 'stay' ? part.stay : part.move}
         <h2>{w.fix.why}</h2>

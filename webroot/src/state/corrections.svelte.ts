@@ -30,6 +30,23 @@ export async function correct(corrections: Correction[], said: string, onrefused
   }
 }
 
+/** Saves many corrections, whose undo takes one request instead of one each. Returns whether it worked. */
+export async function correctBatch(corrections: Correction[], said: string): Promise<boolean> {
+  try {
+    const ids = await api.correct(corrections)
+    await shown()
+    const run = () => {
+      const kept = ids.filter((id) => !newIds.has(id))
+      undo([...kept.slice(0, 1), ...ids.filter((id) => newIds.has(id))], [], w.undone, api.takeBackBatch)
+    }
+    toasts.info(said, { label: w.undo, run: () => void lastUndo.then(run) })
+    return true
+  } catch (e) {
+    lake.report(e)
+    return false
+  }
+}
+
 /** Replaces corrections by others, and offers to undo that. The new ones are stored first, so that a failure loses nothing. */
 export async function replace(before: Made[], after: Correction[], said: string): Promise<boolean> {
   try {
@@ -51,11 +68,11 @@ const currentId = (id: string): string => (newIds.has(id) ? currentId(newIds.get
 let lastUndo = Promise.resolve()
 
 /** Restores some corrections and takes others back, after all earlier undo steps have ended. */
-function undo(added: string[], removed: Made[] = [], said = w.undone): void {
+function undo(added: string[], removed: Made[] = [], said = w.undone, remove = api.takeBack): void {
   lastUndo = lastUndo.then(async () => {
     try {
       for (const { id, correction } of removed) for (const newId of await api.correct([correction])) newIds.set(id, newId)
-      for (const id of added.toReversed()) await api.takeBack(currentId(id))
+      for (const id of added.toReversed()) await remove(currentId(id))
       await shown()
       toasts.withdraw(said)
       toasts.info(said)

@@ -1,3 +1,4 @@
+import { similarMoves } from './de-similar-moves'
 import { count, distanceText, plural } from './format'
 
 const punkte = (n: number): string => plural(n, 'Punkt', 'Punkte')
@@ -12,6 +13,7 @@ const REFUSED: Record<string, string> = {
 }
 
 export const edit: typeof import('./en-edit').edit = {
+  similarMoves,
   from: 'Von',
   to: 'Bis',
   done: 'Fertig',

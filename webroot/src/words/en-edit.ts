@@ -1,9 +1,11 @@
+import { similarMoves } from './en-similar-moves'
 import { count, distanceText, plural } from './format'
 
 const points = (n: number): string => plural(n, 'point')
 
 /** Text for editing the timeline. */
 export const edit = {
+  similarMoves,
   from: 'From',
   to: 'To',
   done: 'Done',

@@ -155,6 +155,10 @@ export const weekday = (at: number, zone: string): string => dateFormat({ weekda
 export const dateTime = (at: string | number): string =>
   dateFormat({ dateStyle: 'medium', timeStyle: 'short' }).format(new Date(at))
 
+/** The local date and time in a time zone. */
+export const zonedDateTime = (at: string, zone: string): string =>
+  `${dateFormat({ dateStyle: 'medium', timeZone: zone }).format(new Date(at))}, ${clock(at, zone)}`
+
 const SPELLINGS: Record<string, string> = { gpx: 'GPX', tcx: 'TCX', kml: 'KML', ios: 'iOS', json: 'JSON', utc: 'UTC', gps: 'GPS' }
 
 /** Turns names such as IN_PASSENGER_VEHICLE, placeVisit, still-life or google.keep into words. */
