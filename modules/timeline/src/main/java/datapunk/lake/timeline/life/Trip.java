@@ -38,25 +38,32 @@ public record Trip(long start, long end, int nights, List<Stop> stops, String na
         List<Trip> trips = new ArrayList<>();
         List<Night> away = new ArrayList<>();
         for (Night night : nights) {
-            // The night before a move belongs to the old home.
-            boolean isAway = isAway(homes, night.date(), night.stay())
-                    && home(homes, night.date().minusDays(1))
-                            .filter(old -> metres(old, night.stay()) <= HOME_REGION)
-                            .isEmpty();
+            boolean isAway = isAway(homes, night.date(), night.stay());
             boolean follows = !away.isEmpty()
                     && !night.date().isAfter(away.getLast().date().plusDays(1 + UNKNOWN_NIGHTS));
             if (!away.isEmpty() && !(isAway && follows)) {
-                add(trips, trip(days, away, homes, stays, localities), days);
+                if (!isEveOfMove(homes, away)) {
+                    add(trips, trip(days, away, homes, stays, localities), days);
+                }
                 away.clear();
             }
             if (isAway) {
                 away.add(night);
             }
         }
-        if (!away.isEmpty()) {
+        if (!away.isEmpty() && !isEveOfMove(homes, away)) {
             add(trips, trip(days, away, homes, stays, localities), days);
         }
         return trips;
+    }
+
+    /** The last night at an old home ends on the first day of the new one, which does not make it a trip. */
+    private static boolean isEveOfMove(List<Home> homes, List<Night> away) {
+        Night night = away.getFirst();
+        return away.size() == 1
+                && home(homes, night.date().minusDays(1))
+                        .filter(old -> metres(old, night.stay()) <= HOME_REGION)
+                        .isPresent();
     }
 
     /** Adds a trip. Two that are joined by stays without a known night are one. */
