@@ -62,6 +62,13 @@ class SlowTravelTest {
     }
 
     @Test
+    void pushingABicycleToAHaltIsPartOfTheRide() {
+        assertEquals(
+                List.of(TravelMode.CYCLE),
+                listModes(startAtHome().travel(3000, 4.5).travel(70, 1).stay(5).travel(3000, 4.5)));
+    }
+
+    @Test
     void aJamAtWalkingPaceIsPartOfTheRide() {
         assertEquals(
                 List.of(TravelMode.CAR),

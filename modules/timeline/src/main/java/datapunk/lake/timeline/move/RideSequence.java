@@ -18,8 +18,11 @@ final class RideSequence {
 
     private static final double OTHER_VEHICLE = 1.5;
     private static final double WITHOUT_WALK = 5;
-    /** A shorter walk between two parts of one run, bicycle ride or drive is a pause in it: seconds and metres. */
-    private static final double PAUSE_SECONDS = 300;
+    /**
+     * A shorter walk between two parts of one run, bicycle ride or drive is a pause in it: seconds and metres. A longer
+     * halt is a stay.
+     */
+    private static final double PAUSE_SECONDS = 600;
 
     private static final double PAUSE_METRES = 200;
 
@@ -96,6 +99,11 @@ final class RideSequence {
         return isPublic(before.vehicle) && isPublic(mode) ? TRANSFER : OTHER_VEHICLE;
     }
 
+    /** The length of a walk without the noise of its points, which adds up during a halt. */
+    private static double measure(Route walk) {
+        return Math.min(walk.metres(), UsualModes.UNKNOWN.metres(walk, TravelMode.WALK));
+    }
+
     private static boolean isPublic(TravelMode mode) {
         return mode.compareTo(TravelMode.BUS) >= 0;
     }
@@ -112,7 +120,7 @@ final class RideSequence {
             boolean isPause = leg.mode() == TravelMode.WALK
                     && !isPublic(around)
                     && leg.route().seconds() < PAUSE_SECONDS
-                    && leg.route().metres() < PAUSE_METRES;
+                    && measure(leg.route()) < PAUSE_METRES;
             Leg.append(joined, isPause ? new Leg(leg.route(), around) : leg);
         }
         return joined;
