@@ -56,6 +56,10 @@
     overflow: auto;
   }
 
+  input {
+    accent-color: var(--accent);
+  }
+
   label {
     display: flex;
     align-items: center;

@@ -36,8 +36,8 @@ export async function correctBatch(corrections: Correction[], said: string): Pro
     const ids = await api.correct(corrections)
     await shown()
     const run = () => {
-      const kept = ids.filter((id) => !newIds.has(id))
-      undo([...kept.slice(0, 1), ...ids.filter((id) => newIds.has(id))], [], w.undone, api.takeBackBatch)
+      const kept = ids.filter((id) => currentId(id) === id)
+      undo([...kept.slice(0, 1), ...ids.filter((id) => currentId(id) !== id)], [], w.undone, api.takeBackBatch)
     }
     toasts.info(said, { label: w.undo, run: () => void lastUndo.then(run) })
     return true
