@@ -60,6 +60,7 @@
   const stops = $derived(life && trip && shownTrip?.from === trip?.from ? stopsOf(life, trip, days) : [])
   const all = $derived(stops.flatMap((s) => s.days.flatMap((d) => d.parts)))
   const towns = $derived(stops.filter((s) => !s.isReturn))
+  const transit = $derived(stops.reduce((sum, s) => sum + s.transit, 0))
   const ways = $derived(metresByMode(all).filter(([, m]) => m > 5000).slice(0, 3).map(([mode, m]) => w.trip.by(m, mode)))
 
   const isPhone = $derived(width <= 700)
@@ -100,7 +101,7 @@
       <p class="above"><span>{dayRange(trip.from, trip.to)}</span><Pager before={w.trip.before} next={w.trip.next} beforeHref={linkTo(index - 1)} nextHref={linkTo(index + 1)} /></p>
       <ShareButton subject={{ from: isoOf(trip.from), to: isoOf(trip.to), title: tripTitle(life, trip) }} label={w.sharing.share.trip} look="icon" />
       <h1>{tripTitle(life, trip)}</h1>
-      <p class="lead">{w.trip.summary(trip.nights, new Set(towns.map((s) => s.town)).size, ways)}</p>
+      <p class="lead">{w.trip.summary(trip.nights - transit, new Set(towns.map((s) => s.town)).size, transit ? [w.lifeEdits.transit(transit), ...ways] : ways)}</p>
       {#if period && photos.value?.total}<p><a class="link" href={galleryHref(period)}>{w.entries.many.photo(photos.value.total)}</a></p>{/if}
       <TripActions {life} {trip} />
       <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} />

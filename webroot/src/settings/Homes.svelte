@@ -59,6 +59,10 @@
 {/if}
 
 <style>
+  .num {
+    display: inline-block;
+  }
+
   .edits {
     display: flex;
     flex: none;
