@@ -114,6 +114,7 @@
       {#if renaming === undefined}
         <h1>{place.name}</h1>
       {:else}
+        <h1 class="visually-hidden">{place.name}</h1>
         <form onsubmit={rename}>
           <!-- svelte-ignore a11y_autofocus -->
           <input bind:value={renaming} maxlength="200" aria-label={w.places.nameLabel} autofocus onfocus={(e) => focus(e.currentTarget)} onkeydown={(e) => e.key === 'Escape' && (renaming = undefined)} data-testid="rename" />

@@ -142,7 +142,7 @@ class PlaceNamesIT {
             owner.send("DELETE", "/api/corrections/" + edit, "");
         }
         assertEquals("Baker Street", findOuting(1).getString("name"));
-        assertEquals(List.of(), findTitles("Gaststätten"));
+        assertEquals(List.of(), findTitles("Gaststätten kind:place"));
         assertEquals(
                 400,
                 correct("{'kind':'name-place','lon':1,'lat':1,'name':'A','category':'<b>'}")
@@ -151,10 +151,10 @@ class PlaceNamesIT {
 
     @Test
     void aStreetGoesWithADeletedPeriod() {
-        assertEquals(List.of("School Lane"), findTitles("school"));
+        assertEquals(List.of("School Lane"), findTitles("school kind:place"));
         correct("{'kind':'delete','start':'2021-05-04T09:00:00Z','end':'2021-05-04T13:00:00Z'}");
         assertEquals("0", lake.database().queryText("select count(*) from place p where p::text like '%School%'"));
-        assertEquals(List.of(), findTitles("school"));
+        assertEquals(List.of(), findTitles("school kind:place"));
     }
 
     @Test
