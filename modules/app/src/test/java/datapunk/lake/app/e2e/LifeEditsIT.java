@@ -188,11 +188,13 @@ class LifeEditsIT {
         run("import --account other " + export);
         Await.until("the trips are imported", () -> listTrips(other).equals(List.of("Regatta 2", "Opera 3")));
 
+        correct(other, 201, "'kind':'delete','start':'2021-05-10T10:00:00Z','end':'2021-05-10T11:00:00Z'");
+        assertEquals(List.of("Regatta 2", "Opera 3"), listTrips(other));
         correct(other, 201, "'kind':'delete','start':'2021-05-05T06:00:00Z','end':'2021-05-07T18:00:00Z'");
         String left = list(other, "corrections") + other.get("/api/life").encode() + other.get(ZONES);
         List.of("Sailing", "Regatta", "54.323").forEach(gone -> assertFalse(left.contains(gone), gone));
         assertEquals(
-                List.of("delete", "name-trip", "add-trip", "set-home"),
+                List.of("delete", "delete", "name-trip", "add-trip", "set-home"),
                 list(other, "corrections").stream()
                         .map(made -> made.getJsonObject("correction").getString("kind"))
                         .toList());

@@ -1,4 +1,4 @@
--- A title may say where the user was, so a trip that overlaps a deleted period loses it. An edit of a home goes if all
+-- A title may say where the user was, so a trip whose days are all deleted loses it. An edit of a home goes if all
 -- its days are in the period, or all stays within about 100 m of its position. The stays have not been updated yet.
 with period as (
     select ?::int as shard, to_timestamp(?) as begins, to_timestamp(?) as ends,
@@ -12,13 +12,13 @@ with period as (
 ), untitled as (
     update correction c set value = c.value - 'name'
     from period p, edit e
-    where c.shard_key = p.shard and c.id = e.id and e.kind = 'add-trip' and e.days && p.days
+    where c.shard_key = p.shard and c.id = e.id and e.kind = 'add-trip' and e.days <@ p.days
 )
 delete from correction c
 using period p, edit e
 where c.shard_key = p.shard and c.id = e.id and case e.kind
     when 'add-trip' then false
-    when 'name-trip' then e.days && p.days
+    when 'name-trip' then e.days <@ p.days
     else e.days <@ p.days or (
         select bool_and(s.t_start >= p.begins - interval '10 minutes' and s.t_end <= p.ends + interval '10 minutes')
         from stay s
