@@ -38,6 +38,8 @@ export const audit: typeof en = {
     'webhook-added': 'Webhook hinzugefügt',
     'webhook-removed': 'Webhook entfernt',
     'family-joined': 'Position auf der Familienkarte geteilt',
+    'street-lookups-allowed': 'Nachschlagen von Straßen erlaubt',
+    'street-lookups-stopped': 'Nachschlagen von Straßen beendet',
     'family-left': 'Position nicht mehr geteilt',
     'share-created': 'Freigabelink erstellt',
     'share-revoked': 'Freigabelink widerrufen',

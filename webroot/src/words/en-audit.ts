@@ -38,6 +38,8 @@ export const audit = {
     'webhook-added': 'Webhook added',
     'webhook-removed': 'Webhook removed',
     'family-joined': 'Position shared on the family map',
+    'street-lookups-allowed': 'Street lookups allowed',
+    'street-lookups-stopped': 'Street lookups stopped',
     'family-left': 'Position no longer shared',
     'share-created': 'Share link created',
     'share-revoked': 'Share link revoked',

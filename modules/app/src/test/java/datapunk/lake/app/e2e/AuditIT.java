@@ -128,6 +128,7 @@ class AuditIT {
                         .statusCode());
         send(ben, "PUT", "/api/family", "{'sharing': true}");
         send(ben, "PUT", "/api/family", "{'sharing': false}");
+        send(ben, "PUT", "/api/street-labels", "{'tileServer': ''}");
         String url = lake.url() + "/hidden-path?token=hidden-query";
         JsonObject webhook = json(
                 201,
@@ -143,7 +144,8 @@ class AuditIT {
                         "device-key-replaced " + id + " by member",
                         "device-key-revoked " + id + " by member",
                         "family-joined by member",
-                        "family-left by member"),
+                        "family-left by member",
+                        "street-lookups-stopped by member"),
                 read(ben, "access"));
         assertEquals(List.of(), readAdministrators("Script"));
         assertEquals(List.of("webhook-added 127.0.0.1 by administrator"), readAdministrators("webhook"));

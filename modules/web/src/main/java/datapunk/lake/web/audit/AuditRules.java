@@ -33,6 +33,10 @@ final class AuditRules {
             on("PUT /api/family", AuditAction.FAMILY_JOINED).when(isTrue("sharing")),
             on("PUT /api/family", AuditAction.FAMILY_LEFT)
                     .when(isTrue("sharing").negate()),
+            on("PUT /api/street-labels", AuditAction.STREET_LOOKUPS_ALLOWED)
+                    .when(isEmpty("tileServer").negate())
+                    .withSubject(field("tileServer")),
+            on("PUT /api/street-labels", AuditAction.STREET_LOOKUPS_STOPPED).when(isEmpty("tileServer")),
             on("POST /api/privacy-zones", AuditAction.PRIVACY_ZONE_ADDED),
             on("PATCH /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_CHANGED),
             on("DELETE /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_DELETED),
@@ -92,6 +96,10 @@ final class AuditRules {
 
     private static Predicate<RoutingContext> isTrue(String name) {
         return ctx -> Boolean.TRUE.equals(BodyFields.read(ctx).json().getValue(name));
+    }
+
+    private static Predicate<RoutingContext> isEmpty(String name) {
+        return ctx -> field(name).apply(ctx).isEmpty();
     }
 
     private static String countIds(RoutingContext ctx) {

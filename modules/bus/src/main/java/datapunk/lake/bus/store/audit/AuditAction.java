@@ -23,6 +23,8 @@ public enum AuditAction implements AuditCode {
     WEBHOOK_REMOVED(Category.ACCESS),
     FAMILY_JOINED(Category.ACCESS),
     FAMILY_LEFT(Category.ACCESS),
+    STREET_LOOKUPS_ALLOWED(Category.ACCESS),
+    STREET_LOOKUPS_STOPPED(Category.ACCESS),
     SHARE_CREATED(Category.ACCESS),
     SHARE_REVOKED(Category.ACCESS),
     PRIVACY_ZONE_ADDED(Category.ACCESS),
