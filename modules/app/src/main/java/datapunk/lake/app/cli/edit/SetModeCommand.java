@@ -56,7 +56,7 @@ final class SetModeCommand implements Runnable {
             JsonObject move = client
                     .during("moves", period.start().toString(), period.end().toString())
                     .stream()
-                    .max(Comparator.comparing(found -> measureOverlap(found, period)))
+                    .max(Comparator.comparingLong(found -> measureOverlap(found, period)))
                     .orElseThrow(() -> new CommandException("There is no move on " + period.words() + "."));
             List<JsonObject> moves =
                     new ArrayList<>(List.of(move.put("zone", period.zone().getId())));
