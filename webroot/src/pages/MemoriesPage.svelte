@@ -44,6 +44,8 @@
       <ol class="rows">
         {#each life.trips.slice(-FEW).reverse() as trip (trip)}<li><a class="trip" href={href('trip', isoOf(trip.from))}><TripRow {life} {trip} /></a></li>{/each}
       </ol>
+    {:else if life.hasTimeline}
+      <h2>{w.memories.trips}<a class="link" href="#/trips">{w.trip.all}</a></h2>
     {/if}
     <h2>{w.memories.years}</h2>
     <p class="years num">{#each life.years.toReversed() as year (year)}<a href={href('years', year)}>{year}</a>{/each}</p>

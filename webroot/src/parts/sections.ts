@@ -14,7 +14,7 @@ export function sectionsOf(summary: Pick<Summary, 'features' | 'located'> | unde
     ['life', true],
     ['map', !!life || !!summary?.located],
     ['places', !!life],
-    ['trips', !!life?.trips.length],
+    ['trips', !!life],
     ['years', hasYears],
     ['photos', kinds.includes('media')],
     ['mail', kinds.includes('message')],

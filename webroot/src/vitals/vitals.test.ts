@@ -87,7 +87,7 @@ test('days with measurements count as days, and paging skips the others', () => 
 test('the navigation has only sections with data', () => {
   expect(sectionsOf({ located: false, features: { heart_rate: 5, message: 0 } }, null)).toEqual(['life', 'vitals'])
   expect(sectionsOf({ located: true, features: { media: 1, battery: 9 } }, null)).toEqual(['life', 'map', 'photos'])
-  expect(sectionsOf({ located: true, features: { contact: 1 } }, { trips: [] })).toEqual(['life', 'map', 'places', 'years', 'people'])
+  expect(sectionsOf({ located: true, features: { contact: 1 } }, { trips: [] })).toEqual(['life', 'map', 'places', 'trips', 'years', 'people'])
   expect([1440, 1024, 768].map((width) => shownInBar(9, width))).toEqual([9, 6, 3])
   expect(shownInBar(4, 768)).toBe(4)
 })
