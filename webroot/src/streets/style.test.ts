@@ -91,7 +91,7 @@ describe('in the made-up town', () => {
   test('both schemas give the same things to draw', async () => {
     const things = [
       'border', 'building', 'coast', 'park-name', 'path', 'place-name', 'rail', 'region', 'road', 'road-edge', 'street-name',
-      'water', 'water-name', 'waterway', 'waterway-name',
+      'venue', 'water', 'water-name', 'waterway', 'waterway-name',
     ]
     expect(await drawn('protomaps', protomaps)).toEqual([...things, 'landuse'].sort())
     expect(await drawn('openmaptiles', openmaptiles)).toEqual([...things, 'landuse', 'landcover'].sort())
