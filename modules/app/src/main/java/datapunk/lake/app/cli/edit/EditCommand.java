@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Adds, lists and undoes corrections of the timeline. */
 @Command(
         name = "edit",
-        description =
-                "Correct the timeline: add a stay or move, exclude points, write notes, turn off modes, or correct a photo.",
+        description = "Correct stays, moves, places, homes, trips and photos, exclude points, or write notes.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             NoteCommand.class,
