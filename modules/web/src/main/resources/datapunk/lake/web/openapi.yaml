@@ -2130,7 +2130,8 @@ paths:
       x-access: member
       summary: Allow or stop looking up your places on the tile server.
       description: |
-        The server learns the area of each unnamed place that no map file covers, to about 2 km. The consent applies
+        The server learns the area of each unnamed place that no map file covers, to about 2 km, or to 200 m near
+        the corner of a tile. The consent applies
         only to this host. Labels that were found are kept. Any request also retries failed lookups. Fails with
         `tile-server-wrong`.
       requestBody:
