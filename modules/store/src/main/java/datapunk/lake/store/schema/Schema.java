@@ -83,7 +83,8 @@ public final class Schema {
             "V068_sender_names",
             "V069_document_files",
             "V070_documents",
-            "V071_place_names");
+            "V071_place_names",
+            "V072_album_edits");
 
     private Schema() {}
 
