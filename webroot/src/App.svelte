@@ -4,6 +4,8 @@
   import { awaitQuietFrame } from './api/open-reads'
   import { isTyping } from './logic/keys'
   import { isSystemPage, type Page } from './logic/url'
+  import PageTabs from './navigation/PageTabs.svelte'
+  import PhoneTabs from './navigation/PhoneTabs.svelte'
   import InvitationPage from './pages/InvitationPage.svelte'
   import SignInPage from './pages/SignInPage.svelte'
   import Away from './parts/Away.svelte'
@@ -134,6 +136,8 @@
   <a class="skip button primary" href="#main" onclick={skipToContent}>{w.bar.skip}</a>
   <div class="frame">
     <Bar />
+    <PhoneTabs />
+    <PageTabs />
     <main id="main" tabindex="-1" aria-busy={lake.entering}>
       {#if !lake.entering}
         <!-- The key closes a page before it can react to the route of the next one. -->
@@ -174,12 +178,13 @@
 <style>
   .frame {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
   }
 
   main {
     position: relative;
+    grid-row: 3;
     min-height: 0;
     outline: 0;
   }
@@ -194,15 +199,5 @@
 
   .skip:focus {
     transform: none;
-  }
-
-  @media (max-width: 700px) {
-    .frame {
-      grid-template-rows: minmax(0, 1fr) auto;
-    }
-
-    main {
-      grid-row: 1;
-    }
   }
 </style>

@@ -78,7 +78,7 @@
   {#if found.length > shown}<button class="link" onclick={() => (shown += 4 * PAGE)}>{s.more(found.length - shown)}</button>{/if}
 {:else}
   <h2>{s.useTitle}</h2>
-  <p>{s.useEvents} <a class="link" href="#/settings">{s.addWebhook}</a></p>
+  <p>{s.useEvents} <a class="link" href="#/settings/connections">{s.addWebhook}</a></p>
   <p>{s.useHistory}</p>
   <p>{s.useDevice} <a class="link" href="#/devices">{w.live.connect.title}</a></p>
 {/if}

@@ -6,7 +6,7 @@
   import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../words/format'
   import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
-  import { hasChats } from '../parts/sections'
+  import { hasChats } from '../logic/navigation'
   import RecentPhotos from '../photos/RecentPhotos.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'

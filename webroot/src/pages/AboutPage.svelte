@@ -17,7 +17,6 @@
 </script>
 
 <div class="page" data-idle="true">
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Mark size={44} /><b>Datapunk Lake</b> <span class="num">{lake.session?.version ?? ''}</span></h1>
   <p class="lead">{s.text}</p>
   <div class="sections">

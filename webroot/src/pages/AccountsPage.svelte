@@ -94,7 +94,6 @@
 {/snippet}
 
 <div class="page" data-idle={!!accounts.latest && (!isSharded || !!(shards.latest ?? shards.error))}>
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1>{w.pages.accounts}</h1>
   <p class="lead dim">{lake.session?.open ? s.open : s.lead}</p>
   <div class="columns">
@@ -125,7 +124,7 @@
         {#each accounts.latest ?? [] as account (account.id)}
           {@const isDisabled = account.state === 'disabled'}
           <li data-testid="account">
-            <p><b><bdi>{account.name}</bdi></b><br /><span class="dim">{describe(account)}</span></p>
+            <p><b><bdi>{account.displayName ?? account.name}</bdi></b> {#if account.displayName}<span class="small dim">{w.accounts.signsInAs} <bdi>{account.name}</bdi></span>{/if}<br /><span class="dim">{describe(account)}</span></p>
             {#if account.state === 'deleting'}
               {#if account.problem}<p class="wrong" role="status">{s.deletion.stuck(account.problem)}</p>{/if}
             {:else if account.role === 'member' && account.state !== 'unreachable'}

@@ -36,7 +36,6 @@
 {/snippet}
 
 <div class="page" data-idle={Boolean(overview.latest ?? overview.error)}>
-  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if !overview.latest}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{overview.error ? w.settings.cluster.retrying(overview.error) : s.loading}</p>

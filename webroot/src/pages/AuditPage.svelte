@@ -58,7 +58,6 @@
 </script>
 
 <div class="page" data-idle={!loading}>
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Rich text="*{w.pages.audit}*" /></h1>
   <p class="lead dim">{lake.isOwner ? s.leadOwner : s.lead}</p>
   <div class="filter" role="group" aria-label={s.filter}>

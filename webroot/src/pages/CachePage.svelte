@@ -23,7 +23,6 @@
 
 <div class="page" data-idle={imports.loaded && cache.status !== 'loading'}>
   {#if status}
-    <p><a class="link" href="#/status">{w.settings.system}</a></p>
     <h1>{w.settings.cache}</h1>
     <div class="lead" data-testid="verdict"><StatusText detail={status.verdict} /></div>
     <div class="about">

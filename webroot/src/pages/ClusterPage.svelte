@@ -22,7 +22,6 @@
 </script>
 
 <div class="page" data-idle={Boolean(status ?? cluster.error) && Boolean(shards.latest ?? shards.error)}>
-  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if !status}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{cluster.error ? s.retrying(cluster.error) : s.loading}</p>

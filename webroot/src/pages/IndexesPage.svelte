@@ -31,7 +31,6 @@
 </script>
 
 <div class="page" data-idle={Boolean(overview ?? error)}>
-  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if !overview}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{error ? s.retrying(error) : s.loading}</p>

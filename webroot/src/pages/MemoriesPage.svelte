@@ -1,24 +1,15 @@
 <script lang="ts">
-  import Search from '@lucide/svelte/icons/search'
   import { dayMonth, isoOf, today } from '../words/format'
   import { sameDate, UNKNOWN } from '../logic/life'
-  import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'
   import OnThisDay from '../photos/OnThisDay.svelte'
-  import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
-  import { href, router } from '../state/router.svelte'
+  import { href } from '../state/router.svelte'
   import { w } from '../words'
 
   const FEW = 4
-  // So that nothing is lost of what one types at once.
-  import('./SearchPage.svelte').catch(() => {})
 
   const life = $derived(lake.history)
-  const sections = $derived([
-    ...sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'chats', 'people', 'vitals', 'documents'].includes(page)),
-    ...(devices.all?.length ? (['geofences', 'family'] as const) : []),
-  ])
   const now = today()
   const others = $derived(
     life ? sameDate(life, now).flatMap(({ year, day }) => (day === undefined || day === now || life.night(day) === UNKNOWN ? [] : [{ year, day, town: life.towns[life.night(day)] }])).reverse() : [],
@@ -26,11 +17,7 @@
 </script>
 
 <div class="page" data-idle={life !== undefined}>
-  <h1 class="visually-hidden">{w.pages.memories}</h1>
-  <button class="field" onclick={() => router.navigate({ page: 'search' })}><Search size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.search}</button>
-  {#if sections.length}
-    <p class="sections-of-data">{#each sections as page (page)}<a class="button" href={href(page)}>{w.pages[page]}</a>{/each}</p>
-  {/if}
+  <h1>{w.pages.memories}</h1>
   {#if life}
     <h2>{w.memories.otherYears(dayMonth(now))}</h2>
     <ol class="rows">
@@ -50,7 +37,7 @@
     <h2>{w.memories.years}</h2>
     <p class="years num">{#each life.years.toReversed() as year (year)}<a href={href('years', year)}>{year}</a>{/each}</p>
     {#if life.hasTimeline}<h2>{w.memories.places}<a class="link" href="#/places">{w.place.all}</a></h2>{/if}
-  {:else if life === null && sections.length}
+  {:else if life === null && !lake.isEmpty}
     <OnThisDay />
   {:else if life === null}
     <p class="empty">{w.start.text} <a class="link" href="#/add">{w.bar.addData}</a></p>
@@ -58,11 +45,6 @@
 </div>
 
 <style>
-  .field {
-    width: 100%;
-    cursor: text;
-  }
-
   h2 {
     display: flex;
     justify-content: space-between;
@@ -79,13 +61,6 @@
   .trip {
     display: block;
     padding: var(--s8) 0;
-  }
-
-  .sections-of-data {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: var(--s8);
-    margin-top: var(--s16);
   }
 
   .empty {

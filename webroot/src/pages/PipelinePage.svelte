@@ -39,7 +39,6 @@
 </script>
 
 <div class="page" data-idle={Boolean(status ?? pipeline.error)}>
-  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if !status}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{pipeline.error ? s.retrying(pipeline.error) : s.loading}</p>

@@ -43,7 +43,6 @@
 </script>
 
 <div class="page" data-idle={!!browsers}>
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Rich text={lake.session?.open ? s.open : browsers ? s.title(browsers.length) : `*${s.loading}*`} /></h1>
   <p class="lead dim">{#if lake.session?.open}{s.openText}{:else if lake.isOwner}<Rich text={s.text(command('link'))} />{:else if lake.session}{w.accounts.sessionsHelp}{/if}</p>
   {#if browsers?.length}

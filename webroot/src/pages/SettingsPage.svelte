@@ -6,9 +6,9 @@
   import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
   import { kindCounts, moveAlbumsToMedia } from '../logic/kinds'
+  import { findSettingsGroup } from '../logic/navigation'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
-  import SystemLinks from '../parts/SystemLinks.svelte'
   import StatusText from '../parts/StatusText.svelte'
   import PasswordSettings from '../password/PasswordSettings.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
@@ -43,7 +43,8 @@
     browsers: Browser[]
   }
   let loaded = $state.raw<Loaded | undefined>()
-  let exporting = $state(false)
+  const group = $derived(findSettingsGroup(router.route) ?? 'general')
+  const showExport = (isOpen: boolean) => group === 'data' && router.update({ id: isOpen ? 'export' : 'data' })
 
   $effect(() => health.poll())
   $effect(() => {
@@ -80,94 +81,101 @@
 </script>
 
 <div class="page" data-idle={!!loaded && health.asked}>
-  <header class:unknown={!health.asked}>
-    <h1 class="large"><Rich text={amiss ? amiss.title : s.well} /></h1>
-    <p class="lead dim">{lead}</p>
-  </header>
-  {#if matter && amiss?.action}
-    <p class="actions">
-      {#if matter === 'away'}<button class="button primary" onclick={() => void health.load()}>{amiss.action}</button>
-      {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/status'}>{amiss.action}</a>{/if}
-    </p>
+  {#if group === 'general'}
+    <header class:unknown={!health.asked}>
+      <h1 class="large"><Rich text={amiss ? amiss.title : s.well} /></h1>
+      <p class="lead dim">{lead}</p>
+    </header>
+    {#if matter && amiss?.action}
+      <p class="actions">
+        {#if matter === 'away'}<button class="button primary" onclick={() => void health.load()}>{amiss.action}</button>
+        {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/status'}>{amiss.action}</a>{/if}
+      </p>
+    {/if}
+  {:else}
+    <h1>{w.navigation.groups[group]}</h1>
   {/if}
   <div class="columns">
     <div class="sections">
-      <Look />
-      <Homes />
-      <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
-      <Section title={w.pages.sharing}>
-        {#each [['sharing', w.sharing.links, w.sharing.teaser], ['zones', w.pages.zones, w.sharing.zones.teaser]] as [page, name, teaser] (page)}
-          <div class="line"><span>{name} <span class="dim">{teaser}</span></span><a class="link" href="#/{page}" aria-label="{s.show}: {name}">{s.show}</a></div>
-        {/each}
-      </Section>
-      <Modes corrections={loaded?.corrections} />
-      <ViewingProfiles />
-      <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
-      <RemovedItems />
-      {#if lake.isOwner}<Immich />{/if}
-      <Streets />
-      <SearchIndex />
-      <TextRecognition isTarget={router.route.id === 'ocr' && !!loaded} />
-      <ApiKeys />
-      <Webhooks />
-      {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}
-      <Section title={s.keptSafe}>
-        <div class="line">
-          <span>{s.originals} <span class="dim">{imports.originals.files ? s.originalsText(imports.originals.files, imports.originals.bytes) : s.originalsNone}</span></span>
-          <a class="link" href="#/add">{s.show}</a>
-        </div>
-        {#if backups}
+      {#if group === 'general'}
+        <Look />
+        <Streets />
+        <SearchIndex />
+        <TextRecognition isTarget={router.route.id === 'ocr' && !!loaded} />
+      {:else if group === 'history'}
+        <Homes />
+        <Modes corrections={loaded?.corrections} />
+        <ViewingProfiles />
+        <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
+      {:else if group === 'connections'}
+        <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
+        {#if lake.isOwner}<Immich />{/if}
+        <ApiKeys />
+        <Webhooks />
+      {:else if group === 'data'}
+        <Section title={s.export}>
           <div class="line">
-            <span>{s.backups}
-              {#if lastBackup && backups.status === 'up'}<span class="dim">{s.backupsText(lastBackup, health.metrics.get('lake_backups') ?? 0, health.metrics.get('lake_backups_bytes') ?? 0)}</span>
-              {:else}<span class="dim"><StatusText detail={backups.detail} /></span>{/if}
-            </span>
+            <span>{s.take} <span class="dim">{s.takeText}</span></span>
+            <button class="button" disabled={lake.isEmpty} onclick={() => showExport(true)}>{s.export}</button>
           </div>
+        </Section>
+        {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}
+        <Section title={s.keptSafe}>
+          <div class="line">
+            <span>{s.originals} <span class="dim">{imports.originals.files ? s.originalsText(imports.originals.files, imports.originals.bytes) : s.originalsNone}</span></span>
+            <a class="link" href="#/add">{s.show}</a>
+          </div>
+          {#if backups}
+            <div class="line">
+              <span>{s.backups}
+                {#if lastBackup && backups.status === 'up'}<span class="dim">{s.backupsText(lastBackup, health.metrics.get('lake_backups') ?? 0, health.metrics.get('lake_backups_bytes') ?? 0)}</span>
+                {:else}<span class="dim"><StatusText detail={backups.detail} /></span>{/if}
+              </span>
+            </div>
+          {/if}
+        </Section>
+        <RemovedItems />
+      {:else}
+        {#if lake.session && !lake.isOwner}
+          <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
         {/if}
-      </Section>
-      {#if lake.session && !lake.isOwner}
-        <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
+        {#if lake.session && !lake.session.open}<PasswordSettings onchange={() => load().catch((e: unknown) => lake.report(e))} />{/if}
+        <OidcSettings />
+        <Section title={s.browsers}>
+          {#if lake.session?.open}<p class="line">{s.open}</p>
+          {:else}
+            <div class="line">
+              <span>{s.thisBrowser} <span class="dim">{here?.browser ?? ''}</span></span>
+              <button class="link" onclick={() => lake.signOut()}>{s.signOut}</button>
+            </div>
+            {#if others > 0}<div class="line"><span>{s.otherBrowsers(others)}</span><a class="link" href="#/sessions">{s.show}</a></div>{/if}
+          {/if}
+        </Section>
+        <Section title={w.pages.audit}>
+          <div class="line"><span>{w.audit.summary}</span><a class="link" href="#/audit" aria-label="{s.show}: {w.pages.audit}">{s.show}</a></div>
+        </Section>
       {/if}
-      {#if lake.session && !lake.session.open}<PasswordSettings onchange={() => load().catch((e: unknown) => lake.report(e))} />{/if}
-      <OidcSettings />
-      <Section title={s.browsers}>
-        {#if lake.session?.open}<p class="line">{s.open}</p>
-        {:else}
-          <div class="line">
-            <span>{s.thisBrowser} <span class="dim">{here?.browser ?? ''}</span></span>
-            <button class="link" onclick={() => lake.signOut()}>{s.signOut}</button>
-          </div>
-          {#if others > 0}<div class="line"><span>{s.otherBrowsers(others)}</span><a class="link" href="#/sessions">{s.show}</a></div>{/if}
-        {/if}
-      </Section>
-      <Section title={w.pages.audit}>
-        <div class="line"><span>{w.audit.summary}</span><a class="link" href="#/audit" aria-label="{s.show}: {w.pages.audit}">{s.show}</a></div>
-      </Section>
-      <Section title={s.yourData}>
-        <div class="line">
-          <span>{s.take} <span class="dim">{s.takeText}</span></span>
-          <button class="button" disabled={lake.isEmpty} onclick={() => (exporting = true)}>{s.export}</button>
-        </div>
-      </Section>
     </div>
-    <aside>
-      <h2>{s.system}</h2>
-      <table class="facts">
-        <tbody>
-          {#if life}<tr><th>{s.facts.days}</th><td>{count(life.days)}</td></tr>{/if}
-          {#if lake.summary}<tr><th>{s.facts.points}</th><td>{count(lake.summary.fixes)}</td></tr>{/if}
-          {#each parts as p (p.title)}<tr><th>{p.title}</th><td>{p.state}</td></tr>{/each}
-          {#if lake.session}<tr><th>{s.facts.version}</th><td>{lake.session.version}</td></tr>{/if}
-        </tbody>
-      </table>
-      <nav aria-label={s.system}>
-        {#if lake.isOwner}<a class="button" href="#/status">{s.health}</a><SystemLinks />{/if}
-        <a class="button plain" href="#/about">{s.about}</a>
-      </nav>
-    </aside>
+    {#if group === 'general'}
+      <aside>
+        <h2>{s.system}</h2>
+        <table class="facts">
+          <tbody>
+            {#if life}<tr><th>{s.facts.days}</th><td>{count(life.days)}</td></tr>{/if}
+            {#if lake.summary}<tr><th>{s.facts.points}</th><td>{count(lake.summary.fixes)}</td></tr>{/if}
+            {#each parts as p (p.title)}<tr><th>{p.title}</th><td>{p.state}</td></tr>{/each}
+            {#if lake.session}<tr><th>{s.facts.version}</th><td>{lake.session.version}</td></tr>{/if}
+          </tbody>
+        </table>
+        <nav aria-label={s.system}>
+          {#if lake.isOwner}<a class="button" href="#/status">{w.navigation.administration}</a>{/if}
+          <a class="button plain" href="#/about">{s.about}</a>
+        </nav>
+      </aside>
+    {/if}
   </div>
 </div>
-<Export bind:open={exporting} />
+<Export bind:open={() => router.route.id === 'export', showExport} />
 
 <style>
   .unknown {

@@ -55,7 +55,6 @@
 </script>
 
 <div class="page" data-idle={!!links.latest && !!zones.latest}>
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><b>{w.pages.sharing}</b></h1>
   <p class="lead dim">{s.lead}</p>
   <p class="actions"><ShareButton subject={{ from: lastDay, to: lastDay }} label={s.share.days} /><ShareButton subject={{ live: true }} label={s.share.live} /></p>

@@ -8,7 +8,6 @@
   import { stages } from '../logic/metrics'
   import Rich from '../parts/Rich.svelte'
   import StatusText from '../parts/StatusText.svelte'
-  import SystemLinks from '../parts/SystemLinks.svelte'
   import { saveAs } from '../settings/saveFile'
   import { cache } from '../state/cache.svelte'
   import { health } from '../state/health.svelte'
@@ -57,10 +56,8 @@
 </script>
 
 <div class="page" data-idle={health.asked}>
-  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Rich text={title} /></h1>
   <p class="lead dim">{uptime ? s.running(version, duration(uptime)) : version && s.version(version)}</p>
-  <nav class="actions" aria-label={w.settings.system}><SystemLinks /></nav>
   <div class="columns">
     <div class="sections">
       <section>

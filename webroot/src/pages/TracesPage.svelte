@@ -38,7 +38,6 @@
   {/await}
 {:else}
   <div class="page" data-idle={Boolean(list.latest ?? list.error)}>
-    <p><a class="link" href="#/status">{w.settings.system}</a></p>
     <h1>{s.title}</h1>
     {#if list.latest?.enabled}
       <p class="lead dim">{s.lead(millis(list.latest.slow_millis))}</p>

@@ -5,7 +5,6 @@ import { mergeDays, neighbours } from '../life/known-days'
 import { dayOf } from '../words/format'
 import { contentTitle } from '../logic/titles'
 import { formatRoute, parseRoute } from '../logic/url'
-import { sectionsOf, shownInBar } from '../parts/sections'
 import { figuresOf, paceText, stopwatch } from './pace'
 import { inSlots, overall, routeInto, shownOf } from './period'
 import { trendOf } from './trend'
@@ -82,14 +81,6 @@ test('days with measurements count as days, and paging skips the others', () => 
   expect(days.map((d) => d.entries)).toEqual([0, 3, 0])
   expect(neighbours(days, dayOf('2023-01-05'))).toEqual([dayOf('2023-01-01'), dayOf('2023-01-09')])
   expect(neighbours(days, dayOf('2023-01-09'))).toEqual([dayOf('2023-01-05'), undefined])
-})
-
-test('the navigation has only sections with data', () => {
-  expect(sectionsOf({ located: false, features: { heart_rate: 5, message: 0 } }, null)).toEqual(['life', 'vitals'])
-  expect(sectionsOf({ located: true, features: { media: 1, battery: 9 } }, null)).toEqual(['life', 'map', 'photos'])
-  expect(sectionsOf({ located: true, features: { contact: 1 } }, { trips: [] })).toEqual(['life', 'map', 'places', 'trips', 'years', 'people'])
-  expect([1440, 1024, 768].map((width) => shownInBar(9, width))).toEqual([9, 6, 3])
-  expect(shownInBar(4, 768)).toBe(4)
 })
 
 test('the old address of the Status page still works', () => {

@@ -5,7 +5,6 @@ const stays = (n: number): string => plural(n, 'Aufenthalt', 'Aufenthalte')
 const routes = (n: number): string => plural(n, 'Strecke', 'Strecken')
 
 export const sharing: typeof en = {
-  teaser: 'Zeige per Link einen Tag, eine Reise oder deinen Live-Standort',
   links: 'Freigabelinks',
   share: { day: 'Diesen Tag teilen', trip: 'Diese Reise teilen', days: 'Tag oder Reise teilen', live: 'Live-Standort teilen' },
   kinds: { day: 'Tag', trip: 'Reise', live: 'Live-Standort' },
@@ -101,7 +100,6 @@ export const sharing: typeof en = {
   },
   previewing: { title: 'Vorschau: Das sehen Besucher', close: 'Vorschau schließen' },
   zones: {
-    teaser: 'Gebiete, die kein Link zeigt, etwa dein Zuhause',
     lead: 'Kein Freigabelink zeigt, was in einer Privatzone liegt. Jedes Zuhause in deiner Zeitleiste erhält automatisch eine.',
     map: 'Karte deiner Privatzonen. Verschiebe sie mit den Pfeiltasten, zoome mit Plus und Minus und drücke die Eingabetaste, um in der Mitte eine Zone anzulegen oder zu öffnen.',
     none: 'Du hast keine Privatzonen, weil deine Zeitleiste noch kein Zuhause enthält. Lege eine an, bevor du einen Link teilst.',

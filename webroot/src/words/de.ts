@@ -12,6 +12,7 @@ import { placeNames } from './de-place-names'
 import { documents } from './de-documents'
 import { answers } from './de-answers'
 import { listening } from './de-listening'
+import { navigation } from './de-navigation'
 import { mail } from './de-mail'
 import { immich } from './de-immich'
 import { items } from './de-items'
@@ -73,14 +74,13 @@ export const de: Words = {
   family,
   shared,
   sharing,
+  navigation,
 
   bar: {
     more: 'Mehr',
     main: 'Hauptmenü',
     add: 'Import',
     addData: 'Daten hinzufügen',
-    you: 'Optionen',
-    settings: 'Einstellungen',
     search: 'Alles durchsuchen',
     skip: 'Zum Inhalt springen',
     running: 'Import läuft',

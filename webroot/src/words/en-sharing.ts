@@ -2,7 +2,6 @@ import { count, plural } from './format'
 
 /** Share links and privacy zones, as their owner sees them. */
 export const sharing = {
-  teaser: 'Show a day, a trip or your live position to anyone with a link',
   links: 'Share links',
   share: { day: 'Share this day', trip: 'Share this trip', days: 'Share a day or trip', live: 'Share live position' },
   kinds: { day: 'Day', trip: 'Trip', live: 'Live position' },
@@ -98,7 +97,6 @@ export const sharing = {
   },
   previewing: { title: 'Preview: what visitors see', close: 'Close preview' },
   zones: {
-    teaser: 'Areas that no link shows, such as your home',
     lead: 'No share link shows what is inside a privacy zone. Each home in your timeline gets one automatically.',
     map: 'Map of your privacy zones. Pan with the arrow keys, zoom with plus and minus, and press Enter to add or open a zone in the middle.',
     none: 'You have no privacy zones, because your timeline has no home yet. Add one before you share a link.',

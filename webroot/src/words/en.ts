@@ -12,6 +12,7 @@ import { placeNames } from './en-place-names'
 import { documents } from './en-documents'
 import { answers } from './en-answers'
 import { listening } from './en-listening'
+import { navigation } from './en-navigation'
 import { mail } from './en-mail'
 import { immich } from './en-immich'
 import { items } from './en-items'
@@ -65,14 +66,13 @@ export const en = {
   family,
   shared,
   sharing,
+  navigation,
 
   bar: {
     main: 'Main',
     more: 'More',
     add: 'Add',
     addData: 'Add data',
-    you: 'Settings',
-    settings: 'Settings',
     search: 'Search your life',
     skip: 'Skip to content',
     running: 'Import in progress',

@@ -121,11 +121,13 @@ class AccountsPageIT extends BrowserTestCase {
             session.byTestId("empty").waitFor();
 
             // Any request for an administrator's route would fail the test with its status.
-            session.go("#/settings").awaitText("Your account");
+            session.go("#/settings/account").awaitText("Your account");
             session.checkPage("settings-member-phone");
             for (String page :
                     List.of("status", "accounts", "alerts", "pipeline", "traces", "indexes", "cache", "cluster")) {
-                session.go("#/settings").awaitText("Your account");
+                session.go("#/settings/account").awaitText("Your account");
+                session.byTestId("menu-more").click();
+                session.page.locator("nav.tabs").getByText("Sign out").waitFor();
                 assertEquals(0, session.page.locator("a[href='#/" + page + "']").count(), page);
                 session.go("#/" + page).awaitText("Only the administrator can open this page.");
             }

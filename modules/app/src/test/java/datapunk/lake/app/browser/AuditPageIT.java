@@ -21,7 +21,7 @@ class AuditPageIT extends BrowserTestCase {
                 """);
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.page.navigate(lake.link());
-            Locator form = session.awaitIdle().go("#/settings").byTestId("api-keys");
+            Locator form = session.awaitIdle().go("#/settings/connections").byTestId("api-keys");
             form.locator("summary").click();
             form.getByLabel("Name").fill("Assistant");
             form.getByText("Emails").click();

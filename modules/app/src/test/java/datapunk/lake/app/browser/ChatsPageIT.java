@@ -205,7 +205,7 @@ class ChatsPageIT extends BrowserTestCase {
                     lake.database()
                             .queryText(
                                     "select count(*) from stored_item where title = 'Hikers' or attributes ->> 'fileName' like 'IMG-%'"));
-            session.go("#/settings");
+            session.go("#/settings/data");
             assertThat(session.byTestId("removed-item")).containsText("Conversation");
         }
     }

@@ -56,7 +56,7 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .first()
                     .waitFor();
 
-            session.go("#/settings").button("Export").click();
+            session.go("#/settings/data").button("Export").click();
             session.page.getByLabel("Include originals").check();
             session.assertAccessible();
             session.saveScreenshot("export-everything");
@@ -78,7 +78,7 @@ class DeleteAndExportIT extends BrowserTestCase {
             assertEquals(POINTS + 1, client.imports().getJsonObject(0).getLong("duplicate"));
             client.undo(client.imports().getJsonObject(0).getString("id"));
 
-            session.go("#/settings").button("Export").click();
+            session.go("#/settings/data").button("Export").click();
             session.page.getByLabel("All points").check();
             Download download = session.page.waitForDownload(
                     () -> session.byTestId("save-export").click());

@@ -120,7 +120,7 @@ class EditingPageIT extends BrowserTestCase {
             assertEquals("Key under the mat", session.byTestId("note").innerText());
             session.screenshot("edit-note-place");
 
-            session.go("#/settings").byTestId("mode-car").click();
+            session.go("#/settings/history").byTestId("mode-car").click();
             session.awaitText("Travel mode turned off: Car");
             session.assertAccessible();
             session.screenshot("edit-modes");

@@ -286,7 +286,7 @@ class GeofencesPageIT extends BrowserTestCase {
         String id =
                 geofences.add(JsonObject.of("name", NAME, "lon", 0, "lat", 0)).getString("id");
         try (BrowserSession session = open(Screen.PHONE)) {
-            Locator form = session.go("#/settings").byTestId("webhooks");
+            Locator form = session.go("#/settings/connections").byTestId("webhooks");
             form.getByText("Add a webhook").click();
             form.getByLabel("Webhook URL").fill(lake.url() + "/hook");
             session.button("Location updates").click();

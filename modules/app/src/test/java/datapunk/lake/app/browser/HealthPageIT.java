@@ -60,9 +60,12 @@ class HealthPageIT extends BrowserTestCase {
     void chartsLeadFromAYearToADayOnTheDesktop() {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("7,953 steps");
+            session.byTestId("menu-library").click();
+            assertThat(session.page.locator("header nav a"))
+                    .containsText(new String[] {"Life", "Years", "Memories", "Health", "Documents"});
             assertEquals(
-                    List.of("Life", "Years", "Email", "People", "Health", "Documents"),
-                    session.page.locator("header nav a").allInnerTexts());
+                    List.of("People", "Library"),
+                    session.page.locator("header nav > button").allInnerTexts());
             session.assertAccessible();
             session.page.keyboard().press("g");
             session.page.keyboard().press("v");
@@ -128,7 +131,8 @@ class HealthPageIT extends BrowserTestCase {
     @Test
     void aPhoneReachesChartsWorkoutsAndDays() {
         try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/memories").page.locator("main").getByText("Health").click();
+            session.go("#/life").byTestId("menu-more").click();
+            session.page.locator("nav.tabs").getByText("Health").click();
             session.page.getByLabel("Other measurements").selectOption("floors");
             session.byTestId("series-floors").getByText("3 on 1 day").waitFor();
             session.awaitIdle().assertAccessible();

@@ -35,7 +35,7 @@ class LifeEditsPageIT extends BrowserTestCase {
             session.button("Save").click();
             assertThat(session.page.getByTestId("trip")).hasCount(2);
 
-            assertThat(session.go("#/settings").byTestId("home")).containsText("2021");
+            assertThat(session.go("#/settings/history").byTestId("home")).containsText("2021");
             session.page.getByLabel("Change: Lübeck").click();
             dialog.getByLabel("First day").fill("2002-03-01");
             session.checkPage("home-dialog");

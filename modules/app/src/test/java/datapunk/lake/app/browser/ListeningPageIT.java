@@ -116,7 +116,7 @@ class ListeningPageIT extends BrowserTestCase {
         assertThat(session.page.getByTestId("entry")).hasCount(1);
         assertThat(session.page.getByTestId("entry")).containsText("Dark");
         assertThat(session.byTestId("profile-question")).isHidden();
-        session.go("#/settings").byTestId("show-previews").click();
+        session.go("#/settings/history").byTestId("show-previews").click();
         assertThat(session.byTestId("show-previews")).isChecked();
         session.checkPage("profile-settings");
     }

@@ -164,7 +164,7 @@ class OidcPageIT extends BrowserTestCase {
             assertThat(phone.byTestId("new-token")).containsText(token);
             phone.checkPage("oidc-linked-phone");
 
-            desktop.go("#/settings").button(SIGN_IN).waitFor();
+            desktop.go("#/settings/account").button(SIGN_IN).waitFor();
             desktop.checkPage("oidc-sign-in-desktop");
             desktop.button(SIGN_IN).click();
             logIn(desktop, "namesake");
@@ -224,7 +224,7 @@ class OidcPageIT extends BrowserTestCase {
             tab.page.navigate(lake.link());
             tab.byTestId("empty").waitFor();
             ageSessions();
-            tab.go("#/settings").button(LINK).click();
+            tab.go("#/settings/account").button(LINK).click();
             tab.button("Sign in again").scrollIntoViewIfNeeded();
             tab.checkPage("oidc-stale-phone");
             tab.button("Sign in again").click();

@@ -30,6 +30,10 @@ class PagesIT extends BrowserTestCase {
             "#/search?find=lisbon",
             "#/add",
             "#/settings",
+            "#/settings/history",
+            "#/settings/connections",
+            "#/settings/data",
+            "#/settings/account",
             "#/health",
             "#/sessions",
             "#/audit",
@@ -298,7 +302,7 @@ class PagesIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("towns slept in");
             session.go("#/places").awaitText("towns visited");
-            session.go("#/settings").awaitText("Location records");
+            session.go("#/settings/data").awaitText("Location records");
         }
     }
 

@@ -67,7 +67,7 @@ class PasswordPageIT extends BrowserTestCase {
             session.button("Open the lake").click();
             session.byTestId("empty").waitFor();
 
-            session.go("#/settings").button("Remove password").click();
+            session.go("#/settings/account").button("Remove password").click();
             session.page.getByLabel("Current password").fill(FIRST);
             session.page.keyboard().press("Enter");
             session.awaitText("No password");
@@ -96,7 +96,7 @@ class PasswordPageIT extends BrowserTestCase {
     }
 
     private static void signOutAndIn(BrowserSession session) {
-        session.go("#/settings").button("Sign out").click();
+        session.go("#/settings/account").button("Sign out").click();
         enter(session, SECOND);
         session.awaitText("The name or password is wrong.");
         assertAutocomplete(session, "username", "current-password");

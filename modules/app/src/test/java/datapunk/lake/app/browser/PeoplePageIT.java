@@ -101,7 +101,7 @@ class PeoplePageIT extends BrowserTestCase {
             session.button("Merge with…").click();
             session.byTestId("merge-dialog").getByText("Apiary <b>North</b>").click();
             assertThat(session.byTestId("person-details")).containsText("Keeps bees");
-            session.go("#/settings").awaitText("Linked as one person: Maren Holm, Apiary <b>North</b>");
+            session.go("#/settings/history").awaitText("Linked as one person: Maren Holm, Apiary <b>North</b>");
         }
     }
 

@@ -27,8 +27,7 @@ class PhoneIT extends BrowserTestCase {
     }
 
     private static void findsADay(BrowserSession session) {
-        session.page.locator("nav.tabs").getByText("Memories").click();
-        session.button("Search your life").click();
+        session.page.locator("nav.tabs").getByText("Search").click();
         session.page.getByRole(AriaRole.SEARCHBOX).last().fill("Portugal");
         session.byTestId("group-place").getByText("In Portugal").first().waitFor();
         session.page.getByRole(AriaRole.SEARCHBOX).last().fill("14 june 2025");

@@ -39,7 +39,7 @@ class RemovalPageIT extends BrowserTestCase {
     @Test
     void photosFromImmichAreShownHiddenAndDeleted() throws IOException {
         try (var immich = new FakeImmich();
-                BrowserSession session = open(Screen.DESKTOP, "#/settings")) {
+                BrowserSession session = open(Screen.DESKTOP, "#/settings/connections")) {
             immich.add("first.jpg", "2020-01-01T12:00:00Z");
             immich.add("<b>second</b>.jpg", "2020-01-02T12:00:00Z");
             immich.refuse("/api/stacks");
@@ -85,7 +85,7 @@ class RemovalPageIT extends BrowserTestCase {
             session.awaitText("Honey").click();
             session.byTestId("hide-item").click();
             session.awaitText("Hidden.");
-            session.go("#/settings");
+            session.go("#/settings/data");
             Locator restore = session.page.getByLabel("Restore: Honey");
             assertThat(restore).isVisible();
             session.assertAccessible();

@@ -199,7 +199,7 @@ class SearchPageIT extends BrowserTestCase {
     void anApiKeyIsShownOnceAndWorksUntilItIsRevoked() {
         try (BrowserSession session = open(Screen.DESKTOP, "#/settings")) {
             assertThat(session.byTestId("search-index")).containsText("up to date");
-            Locator form = session.byTestId("api-keys");
+            Locator form = session.go("#/settings/connections").byTestId("api-keys");
             form.locator("summary").click();
             form.getByLabel("Name").fill("Assistant");
             form.getByText("Emails").click();
