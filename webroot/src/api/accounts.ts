@@ -1,5 +1,5 @@
 import type { ResponseOf, Schemas } from '../schema'
-import { getJson, postJson } from './http'
+import { getJson, postJson, putJson } from './http'
 
 export type Account = Schemas['Account']
 export type AccountContents = Schemas['AccountContents']['contents']
@@ -25,3 +25,6 @@ export const setDisabled = (id: number, disabled: boolean): Promise<Response> =>
 export const countContents = async (id: number): Promise<AccountContents> => (await getJson<Schemas['AccountContents']>(`${PATH}/${id}/contents`)).contents
 
 export const deleteMember = ({ id, name }: Account): Promise<Response> => postJson(`${PATH}/${id}/delete`, { name })
+
+/** An empty name removes it. */
+export const setDisplayName = (displayName: string): Promise<ResponseOf<'/api/display-name', 'put'>> => putJson('/api/display-name', { displayName })

@@ -2,6 +2,7 @@ import type { Schemas } from '../schema'
 import { getJson, putJson } from './http'
 
 export type Member = Family['members'][number]
+export type LocatedMember = Member & { position: NonNullable<Member['position']> }
 export type Family = Schemas['Family']
 
 /** Without a `device`, the newest position of the account's own devices is shared. */

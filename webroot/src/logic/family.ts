@@ -12,3 +12,12 @@ export function ageText(seconds: number): string {
   const unit = UNITS.find(([, size]) => seconds >= size)
   return unit ? new Intl.RelativeTimeFormat(locale.tag).format(-Math.floor(seconds / unit[1]), unit[0]) : w.live.justNow
 }
+
+/** The first letters of the first and last word of a name. */
+export function initialsOf(name: string): string {
+  const [first = '', ...others] = name.split(' ').flatMap((word) => /\p{L}\p{M}*/u.exec(word)?.[0] ?? [])
+  return (first + (others.at(-1) ?? '')).toLocaleUpperCase(locale.tag)
+}
+
+/** Which of the ten town colours an account has. It is the same for every viewer. */
+export const hueOf = (account: number): number => (account - 1) % 10

@@ -88,7 +88,7 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
       .flatMap(({ geometry: g }) => (g.type === 'LineString' ? [g.coordinates] : g.type === 'MultiLineString' ? g.coordinates : []) as LonLat[][])
     const canvas = { view: viewNow(), width: el.clientWidth, height: el.clientHeight, measure: (text: string) => pen.measureText(text).width }
     const labels = placeLabels(scene.discs, [...pathsOf(scene), ...routes], canvas, scene.covers)
-    const { data } = labelSource(scene.discs, (id) => labels.get(id)?.side)
+    const { data } = labelSource(scene.discs, (id) => labels.get(id)?.side, scene.covers)
     const before = labelled
     labelled = JSON.stringify(data)
     if (labelled !== before) void source.setData(data as never)

@@ -36,12 +36,12 @@ const ANCHORS: Record<Side, string> = {
   right: 'left', left: 'right', below: 'top', above: 'bottom', 'above-right': 'bottom-left', 'below-right': 'top-left', 'above-left': 'bottom-right', 'below-left': 'top-right',
 }
 
-/** The source `labels`: the names of those discs that have a side. */
-export const labelSource = (discs: Disc[], sideOf: (id: string) => Side | undefined): GeoJSONSourceSpecification =>
+/** The source `labels`: the names of those discs that have a side, and the covers that clear other names away. */
+export const labelSource = (discs: Disc[], sideOf: (id: string) => Side | undefined, covers: Scene['covers'] = []): GeoJSONSourceSpecification =>
   collection(discs.flatMap((d) => {
     const side = sideOf(d.id)
     return side ? [feature('Point', d.at, { id: d.id, name: d.name, anchor: ANCHORS[side], offset: (d.radius + LABEL_GAP) / LABEL_SIZE })] : []
-  }))
+  }).concat(covers.filter((c) => c.clearsNames).map((c) => feature('Point', c.at, { scale: c.size / 20, shift: c.offset.map((pixels) => (pixels * 20) / c.size) }))))
 
 const marks = (m: Marks): unknown[] => [
   ...m.lines.map((l) => feature('LineString', l, {})),
@@ -134,7 +134,7 @@ function discs(): Layer[] {
     { id: 'disc', type: 'circle', source: 'discs', layout: { 'circle-sort-key': ['-', ['get', 'radius']] }, paint: { 'circle-color': ['get', 'colour'], 'circle-radius': ['get', 'radius'], 'circle-opacity': ['get', 'opacity'], 'circle-stroke-width': ['get', 'rim'], 'circle-stroke-color': ground, 'circle-stroke-opacity': ['get', 'opacity'] } },
     { id: 'marks-ring', type: 'circle', source: 'marks', filter: ['==', ['geometry-type'], 'Point'], paint: { 'circle-opacity': 0, 'circle-radius': ['get', 'radius'], 'circle-stroke-width': 2, 'circle-stroke-color': text } },
     {
-      id: 'disc-name', type: 'symbol', source: 'labels',
+      id: 'disc-name', type: 'symbol', source: 'labels', filter: ['has', 'name'],
       layout: {
         'text-field': ['get', 'name'], 'text-font': FONT, 'text-size': LABEL_SIZE, 'text-max-width': 100, 'text-allow-overlap': true,
         'text-anchor': ['get', 'anchor'], 'text-radial-offset': ['get', 'offset'],
@@ -142,6 +142,7 @@ function discs(): Layer[] {
       paint: { 'text-color': text, 'text-halo-color': ground, 'text-halo-width': 2 },
     },
     // An unseen picture as large as each disc, so that the names of the world keep clear of all of them. MapLibre places the last layer first.
+    { id: 'cover-room', type: 'symbol', source: 'labels', filter: ['has', 'scale'], layout: { 'icon-image': ROOM, 'icon-size': ['get', 'scale'], 'icon-offset': ['get', 'shift'], 'icon-allow-overlap': true } },
     { id: 'disc-room', type: 'symbol', source: 'discs', layout: { 'icon-image': ROOM, 'icon-size': ['/', ['get', 'radius'], 10], 'icon-allow-overlap': true, 'icon-padding': 0 } },
   ]
 }

@@ -45,6 +45,8 @@ export interface Cover {
   at: LonLat
   offset: [x: number, y: number]
   size: number
+  /** Whether the names of the world and of streets avoid it too. */
+  clearsNames?: boolean
 }
 
 /** What is pointed at: rings around positions and lines in the colour of text. */

@@ -1,12 +1,13 @@
 <script lang="ts">
   import * as api from '../api/family'
+  import MemberPins from '../family/MemberPins.svelte'
   import MemberRow from '../family/MemberRow.svelte'
   import SharingForm from '../family/SharingForm.svelte'
-  import { ageText, isStale } from '../logic/family'
+  import { hueOf } from '../logic/family'
   import { boundsOf, including, viewOf } from '../logic/geo'
   import { lonLat } from '../logic/live'
   import MapView from '../map/MapView.svelte'
-  import { type Dot, EMPTY_SCENE, type Scene } from '../map/scene'
+  import { type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -46,11 +47,13 @@
   const isCurrent = $derived(!family.error && !isExpired)
   const known = $derived(family.latest?.members ?? [])
   const members = $derived(isCurrent ? known : [])
-  const dots = $derived(members.flatMap(({ account, name, position }): Dot[] =>
-    position ? [{ id: String(account), position, name, ...(isStale(position.ageSeconds) && { staleAge: ageText(position.ageSeconds) }) }] : []))
+  const located = $derived(members.filter((member): member is api.LocatedMember => !!member.position))
+  /** A disc displaces the map's own name of its town, so the first one in each town carries that name. */
+  const discs = $derived(located.map(({ account, town, position }, rank): Disc =>
+    ({ id: String(account), at: lonLat(position), radius: 4, colour: `--town${hueOf(account)}`, name: located.findIndex((other) => other.town === town) === rank ? town : '', rank })))
 
-  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, names: true })
-  const padding = $derived({ top: 60, right: 80, bottom: width <= 700 ? Math.round(height * 0.56) + 60 : 80, left: 80 })
+  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, names: true, discs })
+  const padding = $derived({ top: 72, right: 80, bottom: width <= 700 ? Math.round(height * 0.56) + 60 : 80, left: 80 })
   const start = $derived.by(() => {
     const one = known.find((m) => m.account === followed.account)?.position
     const bounds = one ? including(undefined, lonLat(one)) : boundsOf(known.flatMap((m) => (m.position ? [lonLat(m.position)] : [])))
@@ -66,7 +69,7 @@
   <Sheet label={w.pages.family}>
     <p class="above">
       <span>{members.length ? s.count(members.length) : ''}</span>
-      {#if dots.length > 1}<button class="link" onclick={() => follow(0)}>{s.showAll}</button>{/if}
+      {#if located.length > 1}<button class="link" onclick={() => follow(0)}>{s.showAll}</button>{/if}
     </p>
     <h1>{w.pages.family}</h1>
     {#if family.error || (isExpired && known.length)}<p role="alert">{family.error} {known.length ? s.hidden : ''}</p>{/if}
@@ -81,7 +84,9 @@
   </Sheet>
   <div class="map-side" bind:clientWidth={mapWidth}>
     {#if width && family.latest}
-      <MapView {scene} {start} {dots} subject="{followed.clicks} {family.latest.sharing}" label={s.map} events={{ idle: (is) => (idle = is) }} />
+      <MapView {scene} {start} subject="{followed.clicks} {family.latest.sharing}" label={s.map} events={{ idle: (is) => (idle = is) }}>
+        {#snippet overlay(view)}<MemberPins members={located} {view} />{/snippet}
+      </MapView>
     {/if}
   </div>
 </div>

@@ -40,6 +40,13 @@ export const accounts: typeof en = {
   link: 'Einladungslink',
   onlyHere: 'Dieser Link funktioniert nur auf dem Server selbst. Setze lake.host oder lake.url, um den Lake von anderen Geräten zu erreichen.',
   done: 'Fertig',
+  signsInAs: 'Anmeldename:',
+  displayName: {
+    title: 'Anzeigename',
+    save: 'Namen speichern',
+    about: (name) => `Der Administrator und die Mitglieder auf der Familienkarte sehen ihn. Du meldest dich weiterhin als „${name}“ an.`,
+    saved: (name) => `Du wirst jetzt als „${name}“ angezeigt.`,
+  },
   seesTitle: 'Was du sehen kannst',
   sees: 'Diese Seiten zeigen dir Name, Status und letzte Nutzung der Mitglieder und vor dem Löschen die Anzahl ihrer Datensätze, aber nicht ihre Daten. Über einen neuen Link, den Server oder ein Backup könntest du trotzdem darauf zugreifen. Die Mitglieder werden darauf hingewiesen.',
   actionsTitle: 'Deaktivieren und Zurücksetzen',

@@ -41,6 +41,13 @@ export const accounts = {
   link: 'Invitation link',
   onlyHere: 'This link works only on the server’s own computer. Set lake.host or lake.url to reach the lake from other devices.',
   done: 'Done',
+  signsInAs: 'Sign-in name:',
+  displayName: {
+    title: 'Display name',
+    save: 'Save name',
+    about: (name: string) => `The administrator and the members on the family map see it. You still sign in as “${name}”.`,
+    saved: (name: string) => `You are now shown as “${name}”.`,
+  },
   seesTitle: 'What you can see',
   sees: 'These pages show you each member’s name, state and last use, and record counts before a deletion, but none of their data. You could still reach it with a new link, on the server or in a backup, and members are told so.',
   actionsTitle: 'Disabling and resetting',

@@ -197,6 +197,34 @@ paths:
         '204':
           description: Signed out. Access tokens remain valid.
         default: {$ref: '#/components/responses/Problem'}
+  /api/display-name:
+    put:
+      tags: [session]
+      operationId: setDisplayName
+      x-access: member
+      summary: Set or remove your display name.
+      description: It is not unique, so show other members the sign-in name beside it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [displayName]
+              additionalProperties: false
+              properties:
+                displayName: {type: string, maxLength: 64, description: It starts with a letter. An empty string removes it.}
+      responses:
+        '200':
+          description: The name as it is stored.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [displayName]
+                properties:
+                  displayName: {type: [string, 'null']}
+        default: {$ref: '#/components/responses/Problem'}
   /api/session/code:
     post:
       tags: [session]
@@ -6333,10 +6361,13 @@ components:
           type: array
           items:
             type: object
-            required: [account, name, self, position, battery]
+            required: [account, name, self, position, battery, displayName, town, countryCode]
             properties:
               account: {type: integer}
               name: {type: string}
+              displayName: {type: [string, 'null'], description: 'Chosen by the member, and not unique.'}
+              town: {type: string, description: 'The town nearest to `position`. Empty at sea and without a position.'}
+              countryCode: {type: string}
               self: {type: boolean}
               battery: {type: [number, 'null'], description: Percent.}
               position:
@@ -6441,6 +6472,7 @@ components:
       properties:
         id: {type: integer}
         name: {type: string}
+        displayName: {type: [string, 'null'], description: 'Chosen by the member, and not unique.'}
         role: {type: string, enum: [administrator, member]}
         state:
           description: |
@@ -6683,6 +6715,7 @@ components:
           properties:
             id: {type: integer}
             name: {type: string}
+            displayName: {type: string, description: 'Absent if none is set, or if the database does not respond within a second.'}
         open: {type: boolean, description: Whether requests from the server's own machine need no token.}
         version: {type: string}
     Summary:

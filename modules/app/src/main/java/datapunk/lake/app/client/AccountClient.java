@@ -40,6 +40,11 @@ public final class AccountClient {
         return lake.send("POST", "/api/session", JsonObject.of("token", code)).getString("token");
     }
 
+    /** Sets the selected account's display name, or removes it if it is empty. */
+    public JsonObject setDisplayName(String name) {
+        return lake.send("PUT", "/api/display-name", JsonObject.of("displayName", name));
+    }
+
     /** The name of the selected account, and when its password was set. */
     public JsonObject describePassword() {
         return lake.send("GET", "/api/password", null);

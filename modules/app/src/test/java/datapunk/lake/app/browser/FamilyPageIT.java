@@ -73,7 +73,11 @@ class FamilyPageIT extends BrowserTestCase {
             Locator other = rows.filter(new Locator.FilterOptions().setHasText(NAME));
             assertThat(other).containsText("Out of date 3 hours ago");
             assertThat(other).containsText("Battery 7%");
-            session.awaitText(NAME + ", 3 hours ago");
+            assertThat(session.page.getByTitle(NAME + ", 3 hours ago")).hasText("ZB");
+            new AccountClient(member).setDisplayName("Kim Lee");
+            returnToTab(session);
+            assertThat(other).containsText("Kim Lee");
+            assertThat(session.page.getByTitle("Kim Lee")).hasText("KL");
             session.awaitText("Battery 80%");
             session.page.getByLabel("Device to share").selectOption("tablet");
             session.awaitText("Battery 55%");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.AccountClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +82,8 @@ class FamilyIT {
         assertTrue((Integer) seen.getJsonObject("position").remove("ageSeconds") >= 120);
         assertEquals("""
                 {"account":%d,"name":"Anna","self":false,\
-                "position":{"lon":13.4,"lat":52.5,"accuracy":12.0,"time":"%s"},"battery":80.0}""".formatted(anna.id(), time), seen.encode());
+                "position":{"lon":13.4,"lat":52.5,"accuracy":12.0,"time":"%s"},"battery":80.0,\
+                "displayName":null,"town":"Berlin","countryCode":"DE"}""".formatted(anna.id(), time), seen.encode());
         assertNull(findPosition(anna, ben));
 
         share(anna, "{'sharing':false}");
@@ -89,6 +91,28 @@ class FamilyIT {
         share(anna, "{'sharing':true}");
         json(200, new MemberLake(lake).post("/api/accounts/" + anna.id() + "/disable", ""));
         assertEquals(Optional.empty(), find(ben, anna));
+    }
+
+    @Test
+    void aDisplayNameNeverReplacesTheSignInName() {
+        var finn = GeofenceAccount.join(lake, "Finn");
+        share(finn, "{'sharing':true}");
+        json(200, finn.send("PUT", "/api/display-name", "{'displayName':' owner '}"));
+        assertEquals(
+                "account-name-invalid", problem(400, finn.send("PUT", "/api/display-name", "{'displayName':'a\\nb'}")));
+        assertEquals("body-malformed", problem(400, finn.send("PUT", "/api/display-name", "{}")));
+
+        var accounts = new AccountClient(lake.client);
+        for (JsonObject seen : List.of(
+                find(finn, finn).orElseThrow(),
+                finn.get("/api/session").getJsonObject("account"),
+                accounts.find(finn.id()).orElseThrow())) {
+            assertEquals(List.of("Finn", "owner"), List.of(seen.getString("name"), seen.getString("displayName")));
+        }
+        assertEquals(1, accounts.resolveId("owner"));
+
+        json(200, finn.send("PUT", "/api/display-name", "{'displayName':''}"));
+        assertNull(find(finn, finn).orElseThrow().getString("displayName"));
     }
 
     @Test

@@ -145,6 +145,7 @@ class ShardMoveIT {
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token), "which us now remembers");
         json(201, send("main", token, "POST", "/api/geofences", "{'name':'Home','lon':13.4,'lat':52.5}"));
         json(200, send("main", token, "PUT", "/api/family", "{'sharing':true}"));
+        json(200, send("main", token, "PUT", "/api/display-name", "{'displayName':'Kim'}"));
         JsonObject zone = json(201, send("main", token, "POST", "/api/privacy-zones", "{'name':'A','lon':1,'lat':2}"));
         JsonObject link =
                 json(201, send("main", token, "POST", "/api/shares", "{'from':'2015-01-01','to':'2015-01-03'}"));
@@ -170,6 +171,8 @@ class ShardMoveIT {
                 false,
                 json(200, send("eu", token, "GET", "/api/family", "")).getBoolean("sharing"),
                 "with other people");
+        JsonObject signedIn = json(200, send("eu", token, "GET", "/api/session", ""));
+        assertEquals("Kim", signedIn.getJsonObject("account").getString("displayName"));
         json(200, send("main", key, "GET", "/api/search/status", ""));
         assertEquals(view, json(200, send("main", link.getString("token"), "GET", "/api/shared", "")));
         assertEquals(zone, json(200, send("eu", token, "PATCH", "/api/privacy-zones/" + zone.getString("id"), "{}")));

@@ -126,6 +126,24 @@ public final class Accounts {
         return change("member_disable", Tuple.of(request.owner().shard(), request.disabled()));
     }
 
+    /** See {@link AccountApi#READ_DISPLAY_NAME}. */
+    public Future<AccountApi.DisplayName> readDisplayName(AccountApi.ReadDisplayName request) {
+        return toDisplayName(run("display_name", Tuple.of(request.owner().shard())));
+    }
+
+    /** See {@link AccountApi#SET_DISPLAY_NAME}. */
+    public Future<AccountApi.DisplayName> setDisplayName(AccountApi.SetDisplayName request) {
+        Tuple values = Tuple.of(request.owner().shard())
+                .addString(request.displayName().orElse(null));
+        return toDisplayName(write("display_name_set", values));
+    }
+
+    private static Future<AccountApi.DisplayName> toDisplayName(Future<RowSet<Row>> result) {
+        return result.recover(error -> Future.failedFuture(SqlFaults.of(error)))
+                .map(rows -> rows.stream().findAny().orElseThrow(UNKNOWN::exception))
+                .map(row -> new AccountApi.DisplayName(Optional.ofNullable(row.getString(0))));
+    }
+
     /** See {@link AccountApi#DELETE}. */
     public Future<AccountStatus> delete(AccountApi.DeleteMember request) {
         return statusAfter("member_delete", Tuple.of(request.owner().shard()));
@@ -166,7 +184,8 @@ public final class Accounts {
                 AccountApi.State.valueOf(row.getString("state")),
                 row.getOffsetDateTime("created").toInstant(),
                 Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant),
-                Optional.ofNullable(row.getOffsetDateTime("invitation_expires")).map(OffsetDateTime::toInstant));
+                Optional.ofNullable(row.getOffsetDateTime("invitation_expires")).map(OffsetDateTime::toInstant),
+                Optional.ofNullable(row.getString("display_name")));
     }
 
     /** All accounts that are not deleted, oldest first. */

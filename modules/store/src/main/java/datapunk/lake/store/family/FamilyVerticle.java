@@ -78,7 +78,11 @@ public final class FamilyVerticle extends VerticleBase {
                         Double.NaN,
                         Locality.UNKNOWN));
         return new Member(
-                new Owner(row.getInteger("shard_key")), row.getString("name"), position, readNumber(row, "battery"));
+                new Owner(row.getInteger("shard_key")),
+                row.getString("name"),
+                Optional.ofNullable(row.getString("display_name")),
+                position,
+                readNumber(row, "battery"));
     }
 
     private static double readNumber(Row row, String column) {

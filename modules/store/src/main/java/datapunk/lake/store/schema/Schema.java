@@ -84,7 +84,8 @@ public final class Schema {
             "V069_document_files",
             "V070_documents",
             "V071_place_names",
-            "V072_album_edits");
+            "V072_album_edits",
+            "V073_display_names");
 
     private Schema() {}
 

@@ -1,7 +1,7 @@
 select shard_key, name,
        case when deleted is not null then 'DELETING' when disabled then 'DISABLED'
             when token_hash is null then 'INVITED' else 'ACTIVE' end as state,
-       created, s.last_used, c.invitation_expires
+       created, s.last_used, c.invitation_expires, display_name
 from account
 left join (select shard_key, max(used) as last_used from session group by shard_key) s using (shard_key)
 left join (

@@ -3,12 +3,13 @@
 -- before the account opted in. A battery level is left out if it is a day older than the position.
 -- A newest time in the future is from before the clock was set back.
 with member as (
-    select m.*, a.name
+    select m.*, a.name, a.display_name
     from family_member m
     join account a using (shard_key)
     where not a.disabled and coalesce(a.fence, 'leaving') = 'leaving'
 )
-select m.shard_key, m.name, caller.device as own_device, p.time, p.lon, p.lat, p.accuracy, c.battery
+select m.shard_key, m.name, m.display_name, caller.device as own_device,
+       p.time, p.lon, p.lat, p.accuracy, c.battery
 from member caller
 cross join member m
 left join lateral (

@@ -28,7 +28,12 @@ final class AccountRequest {
 
     /** The name of a new account. */
     String name() {
-        return AccountName.parse(body.getValue(NAME) instanceof String text ? text : "")
+        return parseName(body.getValue(NAME) instanceof String text ? text : "");
+    }
+
+    /** Checks a sign-in name or a display name. */
+    static String parseName(String typed) {
+        return AccountName.parse(typed)
                 .orElseThrow(() -> Fault.user(
                                 "account-name-invalid",
                                 "A name starts with a letter and has at most " + AccountName.MAX_LENGTH

@@ -3,13 +3,16 @@ package datapunk.lake.web.account;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.Home;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.auth.Audit;
+import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -53,8 +56,9 @@ public final class AccountRoutes {
         this.local = local;
     }
 
-    /** Adds the administrator's routes. */
+    /** Adds the administrator's routes, and the one with which any account names itself. */
     public void add(Router router) {
+        respond(router.put("/api/display-name").handler(JsonBody.receiver()), this::setDisplayName);
         serve(router.get(PATH), _ -> list());
         serve(
                 router.post(PATH).handler(JsonBody.receiver()),
@@ -93,6 +97,15 @@ public final class AccountRoutes {
 
     private static void respond(Route route, Function<RoutingContext, Future<JsonObject>> action) {
         route.handler(ctx -> Responses.reply(ctx, action.apply(ctx)));
+    }
+
+    private Future<JsonObject> setDisplayName(RoutingContext ctx) {
+        String typed = BodyFields.read(ctx).allow("displayName").require("displayName", String.class);
+        Optional<String> name = typed.isBlank() ? Optional.empty() : Optional.of(AccountRequest.parseName(typed));
+        return bus.ask(
+                        AccountApi.SET_DISPLAY_NAME,
+                        new AccountApi.SetDisplayName(Caller.of(ctx).owner(), name))
+                .map(RecordJson::write);
     }
 
     private Future<JsonObject> list() {

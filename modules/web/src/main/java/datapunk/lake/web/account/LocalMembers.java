@@ -154,6 +154,7 @@ public final class LocalMembers {
         return new JsonObject()
                 .put("id", owner.shard())
                 .put("name", status.account().name())
+                .put("displayName", status.displayName().orElse(null))
                 .put("role", isAdministrator ? "administrator" : "member")
                 .put("state", RecordJson.toCode(status.state()))
                 .put("created", status.created().toString())

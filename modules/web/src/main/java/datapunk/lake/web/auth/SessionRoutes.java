@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.SessionApi.CreateCode;
 import datapunk.lake.bus.store.SessionApi.EndSessions;
 import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.request.BodyFields;
@@ -65,12 +66,16 @@ public final class SessionRoutes {
         var account = new JsonObject()
                 .put("id", caller.owner().shard())
                 .put("name", caller.account().name());
+        var session = JsonObject.of("account", account, "open", access.isOpen(), "version", version);
+        // The page must also open while the database is away.
         Responses.reply(
                 ctx,
-                new JsonObject()
-                        .put("account", account)
-                        .put("open", access.isOpen())
-                        .put("version", version));
+                bus.ask(AccountApi.READ_DISPLAY_NAME, new AccountApi.ReadDisplayName(caller.owner()))
+                        .map(found -> {
+                            found.displayName().ifPresent(name -> account.put("displayName", name));
+                            return session;
+                        })
+                        .otherwise(session));
     }
 
     private void signIn(RoutingContext ctx) {

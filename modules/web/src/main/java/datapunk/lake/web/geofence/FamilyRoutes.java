@@ -2,6 +2,9 @@ package datapunk.lake.web.geofence;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.family.FamilyApi;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.ZOrder;
+import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.web.auth.Caller;
@@ -52,7 +55,11 @@ public final class FamilyRoutes {
 
     private static void send(RoutingContext ctx, Future<FamilyApi.Family> found) {
         Owner caller = Caller.of(ctx).owner();
-        found.compose(family -> Responses.reply(
+        // The first use of the gazetteer loads it, which blocks.
+        ctx.vertx()
+                .executeBlocking(Gazetteer::load, false)
+                .compose(_ -> found)
+                .compose(family -> Responses.reply(
                         ctx,
                         new JsonObject()
                                 .put("sharing", family.sharing())
@@ -66,12 +73,21 @@ public final class FamilyRoutes {
     }
 
     private static JsonObject describe(FamilyApi.Member member, Owner caller) {
+        Locality locality = member.position().map(FamilyRoutes::locate).orElse(Locality.UNKNOWN);
         return new JsonObject()
                 .put("account", member.account().shard())
                 .put("name", member.name())
                 .put("self", member.account().equals(caller))
                 .put("position", member.position().map(FamilyRoutes::describe).orElse(null))
-                .put("battery", nullIfUnknown(member.battery()));
+                .put("battery", nullIfUnknown(member.battery()))
+                .put("displayName", member.displayName().orElse(null))
+                .put("town", locality.town())
+                .put("countryCode", locality.countryCode());
+    }
+
+    private static Locality locate(Position position) {
+        long code = ZOrder.codeOf((int) Math.round(position.lon() * 1e7), (int) Math.round(position.lat() * 1e7));
+        return Gazetteer.load().localityOfCell(ZOrder.parent(code, Gazetteer.LEVEL));
     }
 
     private static JsonObject describe(Position position) {

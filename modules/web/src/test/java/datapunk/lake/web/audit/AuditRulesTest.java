@@ -73,6 +73,7 @@ class AuditRulesTest {
             POST /api/geofences
             PATCH /api/geofences/{id}
             PATCH /api/live/devices/{id}
+            PUT /api/display-name
             PUT /api/search/settings
             PUT /api/documents/ocr
             """;

@@ -68,6 +68,9 @@ final class AccountPrinter {
             return "unreachable";
         }
         var text = new StringBuilder(account.getString("state"));
+        if (account.getString("displayName") != null) {
+            text.append(", shown as ").append(account.getString("displayName"));
+        }
         Instant used = account.getInstant("lastUsed");
         Instant expires = account.getInstant("invitationExpires");
         if (used != null) {
@@ -128,6 +131,11 @@ final class AccountPrinter {
     void printDisabled(JsonObject response) {
         out.say("Disabled " + name(response) + ". All access stops within 10 seconds, and the data is kept.");
         out.say("Undo with: " + enableCommand(response));
+    }
+
+    void printDisplayName(JsonObject response) {
+        String name = response.getString("displayName");
+        out.say(name == null ? "Removed the display name." : "The display name is now " + name + ".");
     }
 
     void printEnabled(JsonObject response) {

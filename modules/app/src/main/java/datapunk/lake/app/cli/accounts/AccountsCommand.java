@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.accounts;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.DurationArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.PositionArgument;
@@ -107,6 +108,16 @@ public final class AccountsCommand implements Runnable {
                             + " Nothing is deleted.")
     void disable(@Mixin GlobalOptions options, @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
         request(options, client -> client.setDisabled(member, true), AccountPrinter::printDisabled);
+    }
+
+    @Command(
+            name = "display-name",
+            description = "Set the name that is shown for your account. The sign-in name stays.")
+    void setDisplayName(
+            @Mixin GlobalOptions options,
+            @Mixin AccountOption account,
+            @Parameters(paramLabel = "NAME", description = "The display name, or \"\" to remove it.") String name) {
+        request(options, client -> client.setDisplayName(name), AccountPrinter::printDisplayName);
     }
 
     @Command(name = "enable", description = "Undo disable.")

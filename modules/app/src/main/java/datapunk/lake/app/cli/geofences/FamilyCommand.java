@@ -32,7 +32,7 @@ public final class FamilyCommand implements Runnable {
         show(shared);
     }
 
-    @Command(name = "show", description = "Show each member's position, its age and the battery level.")
+    @Command(name = "show", description = "Show each member's position, its age, the battery level and the town.")
     void show(@Mixin GlobalOptions options) {
         print(options, FamilyClient::read);
     }
@@ -85,17 +85,21 @@ public final class FamilyCommand implements Runnable {
     }
 
     private static List<String> toRow(JsonObject member) {
-        String name = member.getString("name") + (member.getBoolean("self") ? " (you)" : "");
+        String shown = member.getString("displayName");
+        String name = member.getString("name")
+                + (shown == null ? "" : ", shown as " + shown)
+                + (member.getBoolean("self") ? " (you)" : "");
         String battery = member.getValue("battery") instanceof Number level
                 ? "battery " + Math.round(level.doubleValue()) + "%"
                 : "";
         if (!(member.getValue("position") instanceof JsonObject position)) {
-            return List.of(name, "no position yet", "", battery);
+            return List.of(name, "no position yet", "", battery, "");
         }
         return List.of(
                 name,
                 GeofenceText.formatPosition(position.getDouble("lat"), position.getDouble("lon")),
                 GeofenceText.formatDuration(position.getLong("ageSeconds")) + " ago",
-                battery);
+                battery,
+                member.getString("town", ""));
     }
 }

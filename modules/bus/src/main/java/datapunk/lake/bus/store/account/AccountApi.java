@@ -39,6 +39,14 @@ public final class AccountApi {
      */
     public static final Call<DeleteMember, AccountStatus> DELETE = new Call<>("store.member.delete", SHORT);
 
+    /** Reads the display name. The deadline is short, because a page waits for it when it opens. */
+    public static final Call<ReadDisplayName, DisplayName> READ_DISPLAY_NAME =
+            new Call<>("store.display-name.read", Duration.ofSeconds(1));
+
+    /** Sets or removes the display name. */
+    public static final Call<SetDisplayName, DisplayName> SET_DISPLAY_NAME =
+            new Call<>("store.display-name.set", SHORT);
+
     /** This process has disabled, enabled, reset or deleted an account. Other processes notice within seconds. */
     public static final Topic<Account> CHANGED = new Topic<>("store.account.changed");
 
@@ -94,7 +102,8 @@ public final class AccountApi {
             State state,
             Instant created,
             Optional<Instant> lastUsed,
-            Optional<Instant> invitationExpires)
+            Optional<Instant> invitationExpires,
+            Optional<String> displayName)
             implements BusMessage {}
 
     /** All accounts, oldest first. */
@@ -110,6 +119,15 @@ public final class AccountApi {
             owners = Set.copyOf(owners);
         }
     }
+
+    /** The name that an account has chosen for itself. It is not unique, and never selects an account. */
+    public record DisplayName(Optional<String> displayName) implements BusMessage {}
+
+    /** Asks for a display name. */
+    public record ReadDisplayName(Owner owner) implements BusMessage {}
+
+    /** Asks to set a display name, or to remove it if it is empty. */
+    public record SetDisplayName(Owner owner, Optional<String> displayName) implements BusMessage {}
 
     /** Asks for a new member. */
     public record AddMember(String name) implements BusMessage {}

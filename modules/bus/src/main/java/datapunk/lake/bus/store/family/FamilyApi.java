@@ -51,7 +51,8 @@ public final class FamilyApi {
      * @param position only its time, coordinates and accuracy are set
      * @param battery percent, or NaN
      */
-    public record Member(Owner account, String name, Optional<Position> position, double battery) {}
+    public record Member(
+            Owner account, String name, Optional<String> displayName, Optional<Position> position, double battery) {}
 
     /** An account has opted in or out. */
     public record FamilyChanged(Owner owner) implements BusMessage {}

@@ -1,0 +1,1 @@
+select display_name from account where shard_key = $1
