@@ -2622,7 +2622,7 @@ paths:
       tags: [lake]
       operationId: photoAlbums
       x-access: member
-      summary: List the albums of Google Photos exports.
+      summary: List your own albums and those of Google Photos exports.
       parameters:
         - {$ref: '#/components/parameters/PhotoFrom'}
         - {$ref: '#/components/parameters/PhotoTo'}
@@ -2644,8 +2644,17 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [albums]
+                required: [albums, emptyAlbums]
                 properties:
+                  emptyAlbums:
+                    type: array
+                    description: The albums that you created in which no photo passes the filters.
+                    items:
+                      type: object
+                      required: [id, title]
+                      properties:
+                        id: {type: string}
+                        title: {type: string}
                   albums:
                     type: array
                     items:
@@ -5533,7 +5542,7 @@ components:
     PhotoBox: {name: bbox, in: query, description: 'west,south,east,north. Inferred positions count.', schema: {type: string}}
     PhotoPlace: {name: place, in: query, description: An ID from `/api/places`., schema: {type: string}}
     PhotoAlbum: {name: album, in: query, description: An ID from `/api/photos/albums`., schema: {type: string}}
-    PhotoFavourite: {name: favourite, in: query, description: Only the favourites of Google Photos., schema: {type: boolean, default: false}}
+    PhotoFavourite: {name: favourite, in: query, description: Only favourites., schema: {type: boolean, default: false}}
     PhotoZone: {name: zone, in: query, description: Applies on days when the user's time zone is unknown., schema: {type: string, default: UTC}}
     Polygon:
       name: polygon
@@ -6860,7 +6869,7 @@ components:
         inferredAt: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Where the user was when a photo without a position was taken.}
         file: {$ref: '#/components/schemas/PhotoFile'}
         place: {type: string, description: The ID of the place where the user was staying.}
-        favourite: {type: boolean, description: Present if it is a favourite in Google Photos.}
+        favourite: {type: boolean, description: Present if it is a favourite.}
         town: {type: string, description: Only present when a single photo is requested.}
         albums: {type: array, items: {type: string}, description: The IDs of its albums. Only present when a single photo is requested.}
     PhotoFile:
@@ -7462,6 +7471,11 @@ components:
           `first_day` and `last_day`.
         - `retime-photo`: `photo`, `local_time`.
         - `move-photo`: `photo`, `lon`, `lat`. It is refused with `photo-in-deleted-period` if the photo is in one.
+        - `mark-favourite`, `unmark-favourite`: `photos`.
+        - `create-album`: a `name`, and a new random UUID in lower case as `album`, which later corrections of the same
+          request may use. It is refused with `album-exists` if the ID is in use.
+        - `add-to-album` and `remove-from-album` take `album` and `photos`, `rename-album` takes `album` and `name`, and
+          `delete-album` takes `album`. They also apply to imported albums, and can be refused with `album-unknown`.
         - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
           override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
         - `set-home`: `lon`, `lat`, `first_day`, and optionally `last_day`.
@@ -7483,12 +7497,14 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album]
         person: {$ref: '#/components/schemas/PersonId'}
         other: {$ref: '#/components/schemas/PersonId'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
         previews: {type: boolean, default: false}
         photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
+        photos: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: IDs as in `photo`.}
+        album: {type: string, description: An ID from `/api/photos/albums`.}
         local_time: {type: string, description: 'Such as `2020-01-02T03:04:05`: the time on a clock where the photo was taken.'}
         lon: {type: number, description: Degrees.}
         lat: {type: number, description: Degrees.}
