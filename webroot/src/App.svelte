@@ -4,6 +4,7 @@
   import { awaitQuietFrame } from './api/open-reads'
   import { isTyping } from './logic/keys'
   import { isSystemPage, type Page } from './logic/url'
+  import { linkTo } from './navigation/links'
   import PageTabs from './navigation/PageTabs.svelte'
   import PhoneTabs from './navigation/PhoneTabs.svelte'
   import InvitationPage from './pages/InvitationPage.svelte'
@@ -47,6 +48,7 @@
     people: () => import('./pages/PeoplePage.svelte'),
     vitals: () => import('./pages/VitalsPage.svelte'),
     documents: () => import('./pages/DocumentsPage.svelte'),
+    browse: () => import('./pages/BrowsePage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),
     devices: () => import('./pages/DevicesPage.svelte'),
@@ -73,7 +75,7 @@
   onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
-    document.title = `${[w.pages[page], ['mail', 'chats', 'people', 'zones', 'settings'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[linkTo(router.route).name, ['browse', 'mail', 'chats', 'people', 'zones', 'settings'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   // Browser tests wait until `data-drawn` names the current address. A page's `data-idle` may still be that of the previous one.

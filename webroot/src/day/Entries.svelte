@@ -118,13 +118,18 @@
   <li class="conversation">
     <a href={formatRoute(messageRoute(e.id))} data-testid="day-conversation">
       <time>{from}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" />
-      <span><bdi>{e.title || w.entries.untitled.chat}</bdi> ({e.sources.map(sourceName).join(', ')}): {countsText(chat)}{from === to ? '' : `, ${w.chats.until(to)}`}{timeNote(e)}</span>
+      <span><bdi>{e.title || w.entries.untitled.chat}</bdi> ({e.sources.map((source) => sourceName(source === 'meta' ? (e.service ?? source) : source)).join(', ')}): {countsText(chat)}{from === to ? '' : `, ${w.chats.until(to)}`}{timeNote(e)}</span>
     </a>
     {#if chat.partner}
       {@const label = w.people.pageOf(nameOf(chat.partner))}
       <a class="partner" href={formatRoute({ page: 'people', id: personId(e.sources[0] ?? '', chat.partner) })} aria-label={label} title={label} data-testid="day-person"><UserRound size={18} strokeWidth={1.75} aria-hidden="true" /></a>
     {/if}
   </li>
+  {#each day ? [] : chat.lines as line (line.id)}
+    <li class="inner">
+      <a href={formatRoute(messageRoute(line.id))} data-testid="chat-line"><time></time><i></i><span>{#if line.person}<bdi>{nameOf(line.person)}</bdi>:{/if} <bdi>{line.text}</bdi></span></a>
+    </li>
+  {/each}
 {/snippet}
 
 <ul data-testid="entries">

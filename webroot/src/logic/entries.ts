@@ -15,10 +15,14 @@ export interface ListedEntry extends Entry {
     messages: number
     calls: number
     last: number
+    /** Its first few messages with a text. */
+    lines: Entry[]
     /** The sender after whom the conversation is named, which a group does not have. */
     partner?: string
   }
 }
+
+const FIRST_LINES = 3
 
 /** Merges each conversation into one entry. It has no position, because a shared location may be anybody's. */
 export function withConversations(entries: Entry[]): ListedEntry[] {
@@ -26,7 +30,8 @@ export function withConversations(entries: Entry[]): ListedEntry[] {
   return entries.flatMap((entry) => {
     if (!entry.conversation) return [entry]
     const known = totals.get(entry.conversation)
-    const chat = known ?? { messages: 0, calls: 0, last: entry.start }
+    const chat: NonNullable<ListedEntry['chat']> = known ?? { messages: 0, calls: 0, last: entry.start, lines: [] }
+    if (entry.kind === 'chat' && entry.text && chat.lines.length < FIRST_LINES) chat.lines.push(entry)
     chat[entry.kind === 'call' ? 'calls' : 'messages']++
     chat.last = Math.max(chat.last, entry.start)
     if (entry.person && nameOf(entry.person) === entry.title) chat.partner = entry.person

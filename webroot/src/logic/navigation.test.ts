@@ -3,10 +3,11 @@ import { findSettingsGroup, isWithin, listMainEntries } from './navigation'
 import { parseRoute } from './url'
 
 const list = (features: Record<string, number>, located = false, hasTimeline = false) =>
-  listMainEntries({ summary: { features, located }, hasTimeline, hasYears: hasTimeline, hasDevices: false }).map(({ routes }) => routes.map((route) => route.id ?? route.page).join())
+  listMainEntries({ summary: { features, located }, hasTimeline, hasYears: hasTimeline, hasDevices: false, topics: features['post'] ? ['posts'] : [] }).map(({ routes }) => routes.map((route) => route.id ?? route.page).join())
 
 it('offers only the pages that have data, in at most six entries', () => {
   expect(list({ heart_rate: 5, message: 0 })).toEqual(['life', 'vitals'])
+  expect(list({ post: 5 })).toEqual(['life', 'posts'])
   expect(list({ media: 1, battery: 9 }, true)).toEqual(['life', 'map', 'photos'])
   expect(list({ media: 1, message: 1, call: 1, steps: 1 }, true, true)).toEqual(['life', 'map', 'places,trips,countries,geofences', 'photos', 'people,mail,chats,family', 'years,memories,vitals,documents'])
 })

@@ -16,23 +16,25 @@ export interface Holdings {
   hasTimeline: boolean
   hasYears: boolean
   hasDevices: boolean
+  topics: string[]
 }
 
 export const hasChats = (summary: Pick<Summary, 'features'> | undefined): boolean => !!(summary?.features['chat'] || summary?.features['call'])
 
 /** Lists the main entries with those of their pages that have data. */
-export function listMainEntries({ summary, hasTimeline, hasYears, hasDevices }: Holdings): MainEntry[] {
+export function listMainEntries({ summary, hasTimeline, hasYears, hasDevices, topics }: Holdings): MainEntry[] {
   const kinds = Object.entries(summary?.features ?? {}).flatMap(([kind, records]) => (records ? [kind] : []))
   const hasMail = kinds.includes('message')
   const isTracked = hasTimeline || hasDevices
   const offer = (pages: Partial<Record<Page, boolean>>): Route[] => (Object.keys(pages) as Page[]).filter((page) => pages[page]).map((page) => ({ page }))
+  const browsed = topics.map((id): Route => ({ page: 'browse', id }))
   const entries: MainEntry[] = [
     { name: 'life', routes: offer({ life: true }) },
     { name: 'map', routes: offer({ map: hasTimeline || !!summary?.located }) },
     { name: 'travel', routes: offer({ places: hasTimeline, trips: hasTimeline, countries: hasTimeline, geofences: isTracked }) },
     { name: 'photos', routes: offer({ photos: kinds.includes('media') }) },
     { name: 'people', routes: offer({ people: kinds.includes('contact') || hasMail || hasChats(summary), mail: hasMail, chats: hasChats(summary), family: isTracked }) },
-    { name: 'library', routes: offer({ years: hasYears, memories: hasYears, vitals: kinds.some((kind) => HEALTH.test(kind)), documents: kinds.includes('document') || hasMail }) },
+    { name: 'library', routes: [...offer({ years: hasYears, memories: hasYears, vitals: kinds.some((kind) => HEALTH.test(kind)), documents: kinds.includes('document') || hasMail }), ...browsed] },
   ]
   return entries.filter(({ routes }) => routes.length)
 }

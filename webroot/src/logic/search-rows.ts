@@ -69,7 +69,7 @@ function ownPage({ id, kind, source }: Hit): Route | undefined {
   return kind === 'contact' ? { page: 'people', id } : undefined
 }
 
-function destination({ id, kind, source, date, place_id: place }: Hit, life: Life | null | undefined): Route | undefined {
+export function destination({ id, kind, source, date, place_id: place }: Hit, life: Life | null | undefined): Route | undefined {
   if (source === 'lake' && place) return { page: 'place', id: place }
   if (!date) return undefined
   // A result does not say whether a note on a trip's first day belongs to the day or to the trip.

@@ -5,17 +5,25 @@
     name: string
     /** Whether the shown page is among its links. */
     isCurrent: boolean
+    /** Runs as an effect while the list is open or about to be. */
+    prepare?: (() => void) | undefined
     label: Snippet
     children: Snippet
   }
   /** A button that opens a list of links: below it, or over the whole page on a phone. */
-  let { name, isCurrent, label, children }: Props = $props()
+  let { name, isCurrent, prepare, label, children }: Props = $props()
 
   const STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 }
   let button: HTMLElement
   let list: HTMLElement
   let isOpen = $state(false)
   let left = $state(0)
+  let isPointedAt = $state(false)
+
+  const isWanted = $derived(isOpen || isPointedAt)
+  $effect(() => {
+    if (isWanted) prepare?.()
+  })
 
   function onbeforetoggle(event: ToggleEvent) {
     isOpen = event.newState === 'open'
@@ -45,7 +53,7 @@
 
 <svelte:window onkeydowncapture={handleKey} onfocusin={closeIfLeft} onhashchange={() => isOpen && list.hidePopover()} />
 
-<button bind:this={button} popovertarget="menu-{name}" aria-current={isCurrent || undefined} data-testid="menu-{name}">{@render label()}</button>
+<button bind:this={button} onpointerenter={() => (isPointedAt = true)} onpointerleave={() => (isPointedAt = false)} popovertarget="menu-{name}" aria-current={isCurrent || undefined} data-testid="menu-{name}">{@render label()}</button>
 <div id="menu-{name}" class="card" role="presentation" popover bind:this={list} style:--left="{left}px" {onbeforetoggle} onclick={closeAfterChoice}>
   {#if isOpen}{@render children()}{/if}
 </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { availableTopics } from '../browse/topics.svelte'
   import { findSettingsGroup, SETTINGS_GROUPS } from '../logic/navigation'
   import { isSystemPage, SYSTEM_PAGES } from '../logic/url'
   import { lake } from '../state/lake.svelte'
@@ -7,8 +8,9 @@
   import { linkTo } from './links'
   import Links from './Links.svelte'
 
-  /** The neighbours of a page among the settings, or among the administrator's pages. */
+  /** The neighbours of a page among the topics, the settings or the administrator's pages. */
   const tabs = $derived.by(() => {
+    if (router.route.page === 'browse' && availableTopics.all.length > 1) return { title: w.pages.browse, links: availableTopics.all.map((id) => linkTo({ page: 'browse', id })) }
     const shown = findSettingsGroup(router.route)
     if (shown) {
       const links = SETTINGS_GROUPS.map((group) => ({ name: w.navigation.groups[group], href: group === 'sharing' ? href(group) : href('settings', group), isCurrent: group === shown }))

@@ -6,6 +6,7 @@
   import Plus from '@lucide/svelte/icons/plus'
   import Search from '@lucide/svelte/icons/search'
   import AlertBadge from '../alerts/AlertBadge.svelte'
+  import { availableTopics } from '../browse/topics.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import AccountLinks from './AccountLinks.svelte'
@@ -28,7 +29,7 @@
     {@const { name, href, isCurrent } = linkTo({ page })}
     <a class="tab" {href} aria-current={isCurrent ? 'page' : undefined}><Icon size={22} strokeWidth={1.75} aria-hidden="true" />{page === 'add' ? w.bar.add : name}</a>
   {/each}
-  <Menu name="more" isCurrent={!tabs.some(([page]) => linkTo({ page }).isCurrent)}>
+  <Menu name="more" prepare={availableTopics.refresh} isCurrent={!tabs.some(([page]) => linkTo({ page }).isCurrent)}>
     {#snippet label()}<MenuIcon size={22} strokeWidth={1.75} aria-hidden="true" />{w.bar.more}{/snippet}
     {#each entries.filter(({ name }) => !tabs.some(([page]) => page === name)) as { name, routes } (name)}
       <section><h2 class="small dim">{w.navigation.entries[name]}</h2><Links links={routes.map(linkTo)} /></section>

@@ -1,3 +1,4 @@
+import { availableTopics, findTopic } from '../browse/topics.svelte'
 import { isWithin, listMainEntries } from '../logic/navigation'
 import { formatRoute, type Route } from '../logic/url'
 import { devices } from '../state/devices.svelte'
@@ -11,13 +12,18 @@ export interface Link {
   isCurrent: boolean
 }
 
+function namePage({ page, id }: Route): string {
+  const topic = page === 'browse' && findTopic(id)
+  return topic ? w.browse.topics[topic] : w.pages[page]
+}
+
 export const linkTo = (route: Route): Link => ({
-  name: w.pages[route.page],
+  name: namePage(route),
   href: formatRoute(route.page === 'map' ? router.lastMap : route),
   isCurrent: isWithin(router.route, route),
 })
 
 /** Lists the main entries of the signed-in account. */
-export const listEntries = () => listMainEntries({ summary: lake.summary, hasTimeline: !!lake.life, hasYears: !!lake.history, hasDevices: !!devices.all?.length })
+export const listEntries = () => listMainEntries({ summary: lake.summary, hasTimeline: !!lake.life, hasYears: !!lake.history, hasDevices: !!devices.all?.length, topics: availableTopics.all })
 
-export const nameAccount = (): string => lake.session?.account.name ?? ''
+export const nameAccount = (): string => lake.session?.account.displayName ?? lake.session?.account.name ?? ''

@@ -118,11 +118,12 @@
   const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, editor.focus ? 16 : selected ? 15.5 : nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
 
   /** There is no map without positions, unless one is being added. The layout stays as it is until a day has loaded. */
-  let hasMap = $state(false)
+  let hasMap = $state<boolean | undefined>()
   $effect(() => {
     if (bounds || editor.panel) hasMap = true
     else if (data.isComplete && !isLoading) hasMap = false
   })
+  const isAlone = $derived(hasMap === false || (!hasMap && life === null))
   const go = (to: DayNumber) => router.navigate({ page: 'day', id: isoOf(to) })
 
   function pointAtHour(e: PointerEvent) {
@@ -194,8 +195,8 @@
   {/if}
 {/snippet}
 
-<div class="with-map" class:wide={!hasMap && life === null} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && data.isComplete && (hasMap ? idle : !bounds)}>
-  <Sheet label={fullDay(day)} alone={!hasMap && (life === null || (data.isComplete && !isLoading))}>
+<div class="with-map" class:wide={isAlone} class:docked={!!life} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && data.isComplete && (hasMap ? idle : !bounds)}>
+  <Sheet label={fullDay(day)} alone={isAlone}>
     <DayPager {day} hasKeys={!editor.panel} onopen={go} />
     {#if hasMap && !editor.panel}<ShareButton subject={{ from: isoOf(day), to: isoOf(day) }} label={w.sharing.share.day} look="icon" />{/if}
     <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
@@ -297,9 +298,23 @@
     touch-action: pan-y;
   }
 
-  @media (min-width: 1100px) {
-    .wide {
-      --side: 640px;
+  @media (min-width: 701px) {
+    .wide > :global(.story-side) {
+      z-index: 1;
+      width: 100%;
+      border: 0;
+    }
+
+    .wide.docked > :global(.story-side) {
+      bottom: 180px;
+    }
+
+    .wide .map-side {
+      inset: 0;
+    }
+
+    .wide .beside {
+      inset-inline: auto var(--s24);
     }
   }
 

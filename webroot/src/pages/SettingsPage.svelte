@@ -14,6 +14,7 @@
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
+  import DisplayName from '../settings/DisplayName.svelte'
   import Export from '../settings/Export.svelte'
   import Homes from '../settings/Homes.svelte'
   import Immich from '../settings/Immich.svelte'
@@ -136,6 +137,7 @@
         </Section>
         <RemovedItems />
       {:else}
+        <DisplayName />
         {#if lake.session && !lake.isOwner}
           <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
         {/if}

@@ -77,7 +77,7 @@
     <div class="top">
       <h1>{year}</h1>
       <p class="lead"><Marked text={yearSentence(life, year)} {hue} /></p>
-      {#if !isPhone && width}<Globe lines={journeys(life, trips, 1.5)} home={life.towns[life.home(period.to)] ?? life.towns[nights[0]?.town ?? 0]} label={w.year.globe} />{/if}
+      {#if width > 900}<Globe lines={journeys(life, trips, 1.5)} home={life.towns[life.home(period.to)] ?? life.towns[nights[0]?.town ?? 0]} label={w.year.globe} />{/if}
     </div>
     <LifeRibbon {life} from={period.from} to={period.to} {layout} columns={37} width={layout.left + ribbonWidth} height={layout.top + 12 * 24} names {at} label={w.year.ribbon}
       onpoint={(d) => (at = d)} onopen={(d) => router.navigate({ page: 'day', id: isoOf(d) })}>
@@ -166,7 +166,7 @@
     grid-template-columns: auto 1fr 176px;
     align-items: end;
     gap: var(--s40);
-    height: 160px;
+    min-height: 160px;
     margin: 0 0 var(--s40);
   }
 
@@ -271,6 +271,15 @@
     margin-inline-start: auto;
   }
 
+  .best li {
+    height: auto;
+    min-height: 32px;
+  }
+
+  .best b {
+    white-space: nowrap;
+  }
+
   li a:hover {
     text-decoration: underline;
     text-underline-offset: 4px;
@@ -315,7 +324,6 @@
 
     .top {
       display: block;
-      height: auto;
       margin: 0 0 20px;
     }
 
@@ -330,7 +338,6 @@
     }
 
     .best li {
-      height: auto;
       min-height: 56px;
     }
 

@@ -3,6 +3,7 @@
   import CircleUser from '@lucide/svelte/icons/circle-user-round'
   import Plus from '@lucide/svelte/icons/plus'
   import AlertBadge from '../alerts/AlertBadge.svelte'
+  import { availableTopics } from '../browse/topics.svelte'
   import { findSettingsGroup } from '../logic/navigation'
   import { isSystemPage } from '../logic/url'
   import AccountLinks from '../navigation/AccountLinks.svelte'
@@ -26,7 +27,7 @@
       {#each listEntries() as { name, routes } (name)}
         {@const links = routes.map(linkTo)}
         {#if links.length > 1}
-          <Menu {name} isCurrent={links.some((link) => link.isCurrent)}>
+          <Menu {name} prepare={name === 'library' ? availableTopics.refresh : undefined} isCurrent={links.some((link) => link.isCurrent)}>
             {#snippet label()}{w.navigation.entries[name]}<ChevronDown size={14} aria-hidden="true" />{/snippet}
             <Links {links} />
           </Menu>

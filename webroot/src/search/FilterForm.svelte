@@ -25,7 +25,7 @@
 
   const kinds = $derived.by(() => {
     const stored = Object.entries(lake.summary?.features ?? {}).flatMap(([name, n]) => (n && w.search.kinds[name] ? [name] : []))
-    const all = new Set([...stored, 'note', ...(stored.includes('watch') ? ['listening'] : []), ...(lake.life ? ['place', 'trip'] : []), ...(given.kind ? [given.kind] : [])])
+    const all = new Set([...stored, 'note', ...(stored.includes('watch') ? ['listening', 'films'] : []), ...(lake.life ? ['place', 'trip'] : []), ...(given.kind ? [given.kind] : [])])
     return [...all].sort((a, b) => kindTitle(a).localeCompare(kindTitle(b)))
   })
   const countries = $derived(lake.history?.overview.countries.map((c) => c.code) ?? [])

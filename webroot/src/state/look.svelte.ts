@@ -53,6 +53,7 @@ class Look {
   #paint(): void {
     this.theme = this.chosen.theme ?? (prefersLight.matches ? 'light' : 'dark')
     document.documentElement.dataset['theme'] = this.theme
+    document.querySelector('meta[name=theme-color]')?.setAttribute('content', getComputedStyle(document.documentElement).getPropertyValue('--ground'))
   }
 }
 

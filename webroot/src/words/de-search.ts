@@ -31,7 +31,7 @@ export const search: typeof en = {
   kinds: {
     day: ['Datum', 'Datum'], town: ['Stadt', 'Städte'], place: ['Ort', 'Orte'], trip: ['Reise', 'Reisen'], page: ['Seite', 'Gehe zu'],
     message: ['E-Mail', 'E-Mails'], note: ['Notiz', 'Notizen'], event: ['Termin', 'Termine'], task: ['Aufgabe', 'Aufgaben'], contact: ['Kontakt', 'Kontakte'], document: ['Dokument', 'Dokumente'],
-    chat: ['Chatnachricht', 'Chats'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'], listening: ['Wiedergabe', 'Musik und Podcasts'],
+    chat: ['Chatnachricht', 'Chats'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'], listening: ['Wiedergabe', 'Musik und Podcasts'], films: ['Film oder Video', 'Filme und Videos'],
     media: ['Foto', 'Fotos'], web_visit: ['Webseite', 'Webseiten'], search: ['Suchanfrage', 'Suchanfragen'], watch: ['Video oder Lied', 'Videos und Musik'], app_use: ['App-Aktivität', 'App-Aktivität'],
     purchase: ['Kauf', 'Käufe'], install: ['Installierte App', 'Installierte Apps'], workout: ['Training', 'Trainings'], sleep: ['Schlaf', 'Schlaf'], measure: ['Messwert', 'Messwerte'],
     memory: ['Album oder Reisebericht', 'Alben und Reiseberichte'], stay: ['Importierter Besuch', 'Importierte Besuche'], move: ['Importierte Route', 'Importierte Routen'], path: ['Aufzeichnung', 'Aufzeichnungen'],
@@ -49,7 +49,7 @@ export const search: typeof en = {
   visited: (country) => `${country} besucht`,
 
   filters: 'Filter',
-  filterTypes: { kind: 'Art', time: 'Zeit', person: 'Person', place: 'Aufenthalt', subject: 'Betreff', label: 'Mit Label', has: 'Mit', 'not-subject': 'Nicht im Betreff', 'not-label': 'Ohne Label', 'not-has': 'Ohne' },
+  filterTypes: { kind: 'Art', time: 'Zeit', person: 'Person', place: 'Aufenthalt', subject: 'Betreff', label: 'Mit Label', has: 'Mit', 'not-subject': 'Nicht im Betreff', 'not-label': 'Ohne Label', 'not-has': 'Ohne', service: 'Dienst', 'not-service': 'Nicht von' },
   attachment: 'Anhang',
   removeFilter: (name) => `Filter ${name} entfernen`,
   since: (day) => `Seit ${day}`,

@@ -13,6 +13,7 @@ import { documents } from './de-documents'
 import { answers } from './de-answers'
 import { listening } from './de-listening'
 import { navigation } from './de-navigation'
+import { browse } from './de-browse'
 import { mail } from './de-mail'
 import { immich } from './de-immich'
 import { items } from './de-items'
@@ -75,6 +76,7 @@ export const de: Words = {
   shared,
   sharing,
   navigation,
+  browse,
 
   bar: {
     more: 'Mehr',
@@ -88,7 +90,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', countries: 'Tage pro Land', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', documents: 'Dokumente',
+    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', browse: 'Stöbern', documents: 'Dokumente',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   },
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
@@ -213,7 +215,7 @@ export const de: Words = {
   sources: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.photos': 'Google Fotos', 'google.settings': 'Google-Konto', 'google.access': 'Google-Konto',
     gpx: 'GPS-Tracks', kml: 'GPS-Tracks', tcx: 'GPS-Tracks', nmea: 'GPS-Tracks', geojson: 'GPS-Tracks', fit: 'Fitnessgerät',
-    csv: 'CSV-Datei', media: 'Fotodatei', xmp: 'XMP-Begleitdatei', document: 'Dokument', mail: 'E-Mail', meta: 'Messenger oder Instagram', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
+    csv: 'CSV-Datei', media: 'Fotodatei', xmp: 'XMP-Begleitdatei', lake: 'Hier geschrieben', document: 'Dokument', mail: 'E-Mail', meta: 'Messenger oder Instagram', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
   },
 
   fix: {

@@ -32,7 +32,7 @@ export const search = {
   kinds: {
     day: ['Date', 'Dates'], town: ['Town', 'Towns'], place: ['Place', 'Places'], trip: ['Trip', 'Trips'], page: ['Page', 'Go to'],
     message: ['Email', 'Emails'], note: ['Note', 'Notes'], event: ['Event', 'Events'], task: ['Task', 'Tasks'], contact: ['Contact', 'Contacts'], document: ['Document', 'Documents'],
-    chat: ['Chat message', 'Chats'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music and podcasts'],
+    chat: ['Chat message', 'Chats'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music and podcasts'], films: ['Film or video', 'Films and videos'],
     media: ['Photo', 'Photos'], web_visit: ['Web page', 'Web pages'], search: ['Search', 'Searches'], watch: ['Video or song', 'Videos and music'], app_use: ['App activity', 'App activity'],
     purchase: ['Purchase', 'Purchases'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Measurements'],
     memory: ['Album or journey', 'Albums and journeys'], stay: ['Imported visit', 'Imported visits'], move: ['Imported route', 'Imported routes'], path: ['Track', 'Tracks'],
@@ -50,7 +50,7 @@ export const search = {
   visited: (country: string) => `Visited ${country}`,
 
   filters: 'Filters',
-  filterTypes: { kind: 'Type', time: 'Time', person: 'Person', place: 'While in', subject: 'Subject', label: 'Label', has: 'With', 'not-subject': 'Not in subject', 'not-label': 'Without label', 'not-has': 'Without' },
+  filterTypes: { kind: 'Type', time: 'Time', person: 'Person', place: 'While in', subject: 'Subject', label: 'Label', has: 'With', 'not-subject': 'Not in subject', 'not-label': 'Without label', 'not-has': 'Without', service: 'Service', 'not-service': 'Not from' },
   attachment: 'Attachment',
   removeFilter: (name: string) => `Remove filter ${name}`,
   since: (day: string) => `Since ${day}`,

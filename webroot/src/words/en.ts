@@ -13,6 +13,7 @@ import { documents } from './en-documents'
 import { answers } from './en-answers'
 import { listening } from './en-listening'
 import { navigation } from './en-navigation'
+import { browse } from './en-browse'
 import { mail } from './en-mail'
 import { immich } from './en-immich'
 import { items } from './en-items'
@@ -67,6 +68,7 @@ export const en = {
   shared,
   sharing,
   navigation,
+  browse,
 
   bar: {
     main: 'Main',
@@ -81,7 +83,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', countries: 'Days per country', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health', documents: 'Documents',
+    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', chats: 'Chats', people: 'People', vitals: 'Health', browse: 'Browse', documents: 'Documents',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   },
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
@@ -209,7 +211,7 @@ export const en = {
   sources: {
     'google.timeline': 'Google Timeline', 'google.activity': 'Google My Activity', 'google.photos': 'Google Photos', 'google.settings': 'Google Account', 'google.access': 'Google Account',
     gpx: 'GPS tracks', kml: 'GPS tracks', tcx: 'GPS tracks', nmea: 'GPS tracks', geojson: 'GPS tracks', fit: 'Fitness device',
-    csv: 'CSV file', media: 'Photo file', xmp: 'XMP sidecar', document: 'Document', mail: 'Email', meta: 'Messenger or Instagram', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
+    csv: 'CSV file', media: 'Photo file', xmp: 'XMP sidecar', lake: 'Written here', document: 'Document', mail: 'Email', meta: 'Messenger or Instagram', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
   } as Record<string, string>,
 
   fix: {

@@ -8,10 +8,12 @@ import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.AnswersApi.Reason;
+import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.search.answer.AnswerEngine;
 import datapunk.lake.search.answer.QuestionSuggester;
+import datapunk.lake.search.browse.TopicBrowser;
 import datapunk.lake.search.question.QuestionParser;
 import datapunk.lake.search.subject.CallerData;
 import io.vertx.core.Future;
@@ -25,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Answers the calls of {@link AnswersApi} on threads of its own, so that a slow answer holds up no other search. */
+/** Answers {@link AnswersApi} and {@link BrowseApi} on threads of its own, so that a slow answer holds up no other search. */
 final class AnswerVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(AnswerVerticle.class.getName());
     private static final int THREADS = 3;
@@ -54,6 +56,13 @@ final class AnswerVerticle extends VerticleBase {
                         request.asker(),
                         data -> new AnswerEngine(data).answer(request.query(), request.offset(), request.limit())));
         bus.answer(AnswersApi.INTERPRET, this::interpret);
+        bus.answer(BrowseApi.TOPICS, request -> submit(request.asker(), data -> new TopicBrowser(data).listTopics()));
+        bus.answer(
+                BrowseApi.SUMMARISE,
+                request -> submit(request.asker(), data -> new TopicBrowser(data).summarise(request)));
+        bus.answer(
+                BrowseApi.LIST,
+                request -> submit(request.selection().asker(), data -> new TopicBrowser(data).listRecords(request)));
         bus.answer(
                 AnswersApi.SUGGEST,
                 request -> submit(

@@ -66,6 +66,7 @@ import datapunk.lake.web.receive.MappingRoute;
 import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.search.AnswerRoutes;
+import datapunk.lake.web.search.BrowseRoutes;
 import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
@@ -289,6 +290,7 @@ final class WebRoutes {
                 .add(router);
         new SearchRoutes(bus).add(router);
         new AnswerRoutes(bus).add(router);
+        new BrowseRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);

@@ -1445,6 +1445,68 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SuggestedQuestions'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/topics:
+    get:
+      tags: [search]
+      operationId: listTopics
+      x-access: member
+      summary: List the topics that have records, such as music or films.
+      parameters:
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The topics.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Topics'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/topics/{topic}:
+    get:
+      tags: [search]
+      operationId: summariseTopic
+      x-access: member
+      summary: Count the records of a topic by day and service, with top lists.
+      description: |
+        What several sources have counts once. Skipped plays, redirects, and the previews and viewing profiles that the
+        user has not chosen are left out. A recurring appointment counts once, on its first date.
+      parameters:
+        - {$ref: '#/components/parameters/Topic'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TopicService'}
+        - {$ref: '#/components/parameters/TopicRow'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+        - {name: zone, in: query, description: The time zone of days and of records without one., schema: {type: string, default: UTC}}
+      responses:
+        '200':
+          description: The figures.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TopicSummary'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/topics/{topic}/records:
+    get:
+      tags: [search]
+      operationId: listTopicRecords
+      x-access: member
+      summary: List the counted records of a topic, the latest first.
+      parameters:
+        - {$ref: '#/components/parameters/Topic'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TopicService'}
+        - {$ref: '#/components/parameters/TopicRow'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+        - {name: zone, in: query, description: The time zone of days and of records without one., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/After'}
+        - {name: limit, in: query, description: Records on a page., schema: {type: integer, minimum: 1, maximum: 100, default: 50}}
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TopicRecords'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/mail/threads:
     get:
       tags: [mail]
@@ -5501,6 +5563,9 @@ components:
       description: From `POST /api/shared/unlock`, if the link has a password.
       schema: {type: string}
     AccountId: {name: id, in: path, required: true, description: The ID of a member., schema: {type: integer, minimum: 2}}
+    Topic: {name: topic, in: path, required: true, description: The kind of data., schema: {$ref: '#/components/schemas/Topic'}}
+    TopicRow: {name: row, in: query, description: 'Only the records of the row of a top list with this `id`.', schema: {type: string}}
+    TopicService: {name: service, in: query, description: 'Only the records of a service, such as `netflix`.', schema: {type: string}}
     After:
       name: after
       in: query
@@ -6909,6 +6974,7 @@ components:
         text: {type: string, description: The first 300 characters.}
         person: {type: string, description: 'The author, or the first participant.'}
         conversation: {type: string, format: uuid, description: The conversation of a chat message or call.}
+        service: {type: string, description: 'The service of a chat message or call, such as `instagram`.'}
         medium: {type: string, enum: [music, podcast, audiobook, video], description: What a play is of. YouTube's videos have none.}
         artist: {type: string, description: The artist of a play.}
         profile: {type: string, description: The Netflix profile that played it.}
@@ -8584,7 +8650,7 @@ components:
             type: object
             required: [type, value, start, end]
             properties:
-              type: {type: string, enum: [time, kind, person, place, subject, label, has, not-subject, not-label, not-has]}
+              type: {type: string, enum: [time, kind, person, place, subject, label, has, not-subject, not-label, not-has, service, not-service]}
               value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end. Several kinds are separated by commas.'}
               start: {type: integer}
               end: {type: integer}
@@ -9057,6 +9123,40 @@ components:
         cards: {type: array, items: {$ref: '#/components/schemas/ContactCard'}}
         appointments: {type: array, items: {$ref: '#/components/schemas/SharedAppointment'}}
         moreAppointments: {type: boolean}
+    Topic: {type: string, enum: [music, films, web, posts, notes, appointments, tasks, purchases, apps]}
+    TopList: {type: string, enum: [artists, tracks, shows, titles, channels, sites, searches]}
+    Topics:
+      type: object
+      required: [topics, indexing]
+      properties:
+        topics: {type: array, items: {$ref: '#/components/schemas/Topic'}}
+        indexing: {type: boolean, description: Whether the latest changes are still missing.}
+    TopicSummary:
+      type: object
+      required: [total, days, services, top, omitted, indexing]
+      properties:
+        total: {type: integer, description: Includes records without a date.}
+        days: {type: object, additionalProperties: {type: integer}, description: The count for each date.}
+        services: {type: object, additionalProperties: {type: integer}, description: What the total would be for each service.}
+        top: {type: array, items: {$ref: '#/components/schemas/TopRow'}, description: The first 25 rows of each list.}
+        omitted: {type: array, items: {$ref: '#/components/schemas/TopList'}, description: 'The lists with more than 200,000 names, which need a shorter period.'}
+        indexing: {type: boolean, description: Whether the latest changes are still missing.}
+    TopRow:
+      type: object
+      required: [list, id, name, detail, count]
+      properties:
+        list: {$ref: '#/components/schemas/TopList'}
+        id: {type: string}
+        name: {type: string}
+        detail: {type: string, description: 'The artist of a track, or empty.'}
+        count: {type: integer}
+    TopicRecords:
+      type: object
+      required: [results, next, indexing]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
+        next: {type: [string, 'null']}
+        indexing: {type: boolean, description: Whether the latest changes are still missing.}
     SearchRecord:
       type: object
       required: [id, kind, source, time, title, text, people, links]

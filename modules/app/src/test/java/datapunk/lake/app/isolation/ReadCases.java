@@ -35,6 +35,9 @@ final class ReadCases {
             GET /api/viewing-profiles | {word}
             GET /api/entry-days | {year}-05-05
             GET /api/listening | {word}
+            GET /api/topics | music
+            GET /api/topics/{topic=music} | {word}
+            GET /api/topics/{topic=music}/records | {word}
             GET /api/listening?place={town} | {word}
             GET /api/search?q=ramen | {word}
             GET /api/search?person=holm | {word}

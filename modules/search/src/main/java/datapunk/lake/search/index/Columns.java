@@ -3,9 +3,11 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.search.index.IndexedActivity.Origin;
 import datapunk.lake.search.text.Language;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +19,7 @@ import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.SortedDocValues;
 import org.apache.lucene.index.SortedSetDocValues;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,9 @@ public final class Columns {
     private final NumericDocValues created;
     private final BinaryDocValues keys;
     private final BinaryDocValues plays;
+    private final BinaryDocValues hashes;
+    private final SortedDocValues origins;
+    private final Map<Integer, Origin> knownOrigins = new HashMap<>();
     private final LeafReader segment;
     private @Nullable SortedSetDocValues participants;
     private int doc = -1;
@@ -68,6 +74,8 @@ public final class Columns {
         created = DocValues.getNumeric(segment, CREATED);
         keys = DocValues.getBinary(segment, KEY);
         plays = DocValues.getBinary(segment, IndexedPlay.FIELD);
+        hashes = DocValues.getBinary(segment, IndexedActivity.HASHES);
+        origins = DocValues.getSorted(segment, IndexedActivity.ORIGIN);
     }
 
     static void add(List<IndexableField> fields, FeedItem item, Language language, long textHash) {
@@ -79,7 +87,7 @@ public final class Columns {
         fields.add(new NumericDocValuesField(CELL, item.cell()));
         fields.add(new NumericDocValuesField(VERSION, item.version()));
         fields.add(new NumericDocValuesField(TEXT, textHash));
-        if (item.kind() == ObservationKind.CALL || item.isAudio()) {
+        if (item.kind() == ObservationKind.CALL || item.tags().envelope().containsKey("millis")) {
             Map<String, String> call = item.tags().envelope();
             boolean isUnanswered = UNANSWERED_TYPES.contains(call.getOrDefault("call", ""));
             fields.add(new NumericDocValuesField(
@@ -145,7 +153,7 @@ public final class Columns {
         return value(texts);
     }
 
-    /** The length of a call or a play of audio: {@link #UNANSWERED}, or 0 if it is unknown. */
+    /** The length of a call, a play or an appointment: {@link #UNANSWERED}, or 0 if it is unknown. */
     public long millis() throws IOException {
         return millis.advanceExact(doc) ? millis.longValue() : 0;
     }
@@ -154,6 +162,18 @@ public final class Columns {
     public IndexedPlay play() throws IOException {
         plays.advanceExact(doc);
         return IndexedPlay.decode(plays.binaryValue());
+    }
+
+    /** Reads the facts of a document that {@link IndexedActivity#match} finds. */
+    public IndexedActivity readActivity() throws IOException {
+        origins.advanceExact(doc);
+        hashes.advanceExact(doc);
+        Origin origin = knownOrigins.get(origins.ordValue());
+        if (origin == null) {
+            origin = Origin.decode(origins.lookupOrd(origins.ordValue()));
+            knownOrigins.put(origins.ordValue(), origin);
+        }
+        return IndexedActivity.decode(origin, hashes.binaryValue());
     }
 
     /** The key of its record. */

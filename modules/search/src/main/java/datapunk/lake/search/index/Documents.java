@@ -67,7 +67,7 @@ public final class Documents {
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "9 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "10 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
 
@@ -163,6 +163,9 @@ public final class Documents {
             fields.add(subject);
         }
         addTags(fields, item.tags());
+        String service = Services.identify(item);
+        fields.add(new StringField(Services.FIELD, service, Field.Store.NO));
+        IndexedActivity.add(fields, item, service);
         if (item.isAudio()) {
             IndexedPlay.add(fields, item);
         }

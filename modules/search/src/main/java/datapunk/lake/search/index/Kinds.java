@@ -36,6 +36,9 @@ public final class Kinds {
     /** The filter for plays of audio. They have a number of their own, but their kind is {@code watch}. */
     public static final String LISTENING = "listening";
 
+    /** The filter for the other records of the kind {@code watch}. */
+    public static final String FILMS = "films";
+
     /** How many numbers there are. */
     public static final int COUNT = TRIP + 3;
 
@@ -77,6 +80,9 @@ public final class Kinds {
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
     public static long of(String code) {
+        if (code.equals(FILMS)) {
+            return 1L << ITEMS.indexOf(ObservationKind.WATCH);
+        }
         if (code.equals(LISTENING)) {
             return 1L << AUDIO;
         }

@@ -1,22 +1,34 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.VisibleRecords;
+import datapunk.lake.search.text.Highlighter;
 import java.io.IOException;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.lucene.search.Query;
 
-/** Applies the rights of a search to the records from which people are derived. */
+/** Applies the rights of a search to the records that are counted or listed outside a search. */
 public final class CallerRecords implements VisibleRecords {
     private static final long CONTACT = Kinds.of(ObservationKind.CONTACT.code());
 
     private final Matcher visible;
     private final ReadableRecords readable;
+
+    /** Receives documents with their numbers. */
+    public interface NumberedVisitor {
+        /** Receives one. */
+        void visit(int doc, Columns columns) throws IOException;
+    }
 
     /** The records of a caller who may read the {@code allowed} data. */
     public CallerRecords(IndexSnapshot snapshot, Set<KindGroup> allowed, ZoneId zone) {
@@ -26,6 +38,26 @@ public final class CallerRecords implements VisibleRecords {
     CallerRecords(Matcher visible) {
         this.visible = visible;
         this.readable = visible.filter().readable();
+    }
+
+    /** Visits the matching documents. */
+    public void forEachNumbered(Query query, NumberedVisitor visitor) throws IOException {
+        visible.forEach(query, (doc, columns, _) -> visitor.visit(doc, columns));
+    }
+
+    /** Whether any document matches. */
+    public boolean exists(Query query) throws IOException {
+        return visible.exists(query);
+    }
+
+    /** Loads documents as results, in the same order and without those whose record is gone. */
+    public List<SearchHit> loadHits(List<Integer> docs, Asker asker) throws IOException {
+        var plain = new Highlighter(Set.of(), Set.of(), List.of());
+        boolean showsPlaces = asker.allowed().contains(KindGroup.PLACES);
+        return new Hits(snapshot(), visible.filter().period(), plain, showsPlaces, asker.zone())
+                .of(docs.stream()
+                        .map(doc -> new Candidate(doc, 0, 0, 0, Match.FILTER))
+                        .toList());
     }
 
     @Override

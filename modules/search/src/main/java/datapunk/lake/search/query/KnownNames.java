@@ -38,9 +38,9 @@ record KnownNames(Matcher visible, Places places, PersonFilter persons, boolean 
     }
 
     @Override
-    public boolean hasListening() {
-        var audio = new Matcher(visible.snapshot(), visible.filter().andKinds(Kinds.of(Kinds.LISTENING)));
-        return exists(audio, MatchAllDocsQuery.INSTANCE);
+    public boolean hasKind(String code) {
+        var ofKind = new Matcher(visible.snapshot(), visible.filter().andKinds(Kinds.of(code)));
+        return exists(ofKind, MatchAllDocsQuery.INSTANCE);
     }
 
     private static boolean exists(Matcher matcher, Query query) {

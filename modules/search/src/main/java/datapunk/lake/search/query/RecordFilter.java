@@ -133,7 +133,7 @@ record RecordFilter(
                 String groups =
                         Arrays.stream(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
                 throw invalid("Unknown kind \"" + code + "\". Use a group (" + groups + ") or a kind ("
-                        + String.join(", ", Kinds.CODES) + ", " + Kinds.LISTENING + ").");
+                        + String.join(", ", Kinds.CODES) + ", " + Kinds.FILMS + ", " + Kinds.LISTENING + ").");
             }
             mask |= Kinds.of(code);
         }

@@ -3,6 +3,7 @@ package datapunk.lake.search.query;
 import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.PlaceCategories;
+import datapunk.lake.search.index.Services;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.syntax.Part;
 import datapunk.lake.search.text.Highlighter;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.lucene.index.Term;
@@ -42,8 +44,8 @@ final class WordQuery {
     /** Below the score of all but the most common whole words. */
     static final float PREFIX_SCORE = 0.05f;
 
-    /** The photos of a town come after the records that name it. */
-    private static final float AREA_SCORE = 2 * PREFIX_SCORE;
+    /** The photos of a town, and the records of a service, come after those that name it. */
+    private static final float NAME_SCORE = 2 * PREFIX_SCORE;
 
     /** The places of a category come before the records that mention it. */
     private static final float CATEGORY_SCORE = 100;
@@ -57,7 +59,7 @@ final class WordQuery {
     private final List<BooleanClause> required = new ArrayList<>();
     private final Set<BytesRef> markedStems = new HashSet<>();
     private final Set<String> markedWords = new HashSet<>();
-    private final Set<String> areaWords = new HashSet<>();
+    private final Set<String> nameWords = new HashSet<>();
     private final List<String> markedPrefixes = new ArrayList<>();
     private final List<Correction> corrections = new ArrayList<>();
     private final boolean hasText;
@@ -86,14 +88,18 @@ final class WordQuery {
         addOperator(query, ParsedQuery.SUBJECT, text -> phrase(Documents.SUBJECT, text));
         addOperator(
                 query, ParsedQuery.LABEL, label -> new TermQuery(new Term(Documents.LABELS, Tokens.normalise(label))));
+        addOperator(query, ParsedQuery.SERVICE, Services::match);
         addOperator(query, ParsedQuery.HAS, _ -> new TermQuery(Documents.WITH_ATTACHMENT));
         query.values(ParsedQuery.SUBJECT).forEach(text -> markedWords.addAll(Tokens.sequence(text)));
         if (words.stream().filter(Word::hasStar).count() > MAX_PREFIXES) {
             throw RecordFilter.invalid("Too many words end with *. Use at most " + MAX_PREFIXES + " prefixes.");
         }
         List<Word> telling = words.stream().filter(word -> !isStopWord(word)).toList();
+        if (telling.size() <= SHORT_QUERY_WORDS) {
+            addNames(words, name -> Services.findNamed(name).map(Services::match));
+        }
         if (showsPlaces && telling.size() <= SHORT_QUERY_WORDS) {
-            addAreas(words);
+            addNames(words, name -> name.equals("us") ? Optional.empty() : Optional.of(photosIn(name)));
 
             optional.add(new BoostQuery(new ConstantScoreQuery(matchCategory(query)), CATEGORY_SCORE));
         }
@@ -132,15 +138,16 @@ final class WordQuery {
                 .forEach(value -> required.add(new BooleanClause(matching.apply(value), Occur.MUST_NOT)));
     }
 
-    private void addAreas(List<Word> words) throws IOException {
+    /** Lets words that name an area or a service also find its records. */
+    private void addNames(List<Word> words, Function<String, Optional<Query>> matching) throws IOException {
         for (int from = 0; from < words.size(); from++) {
             for (int to = from + 1; to <= Math.min(words.size(), from + SHORT_QUERY_WORDS); to++) {
                 List<String> name =
                         words.subList(from, to).stream().map(Word::text).toList();
-                Query photos = photosIn(String.join(" ", name));
-                if (!name.equals(List.of("us")) && visible.exists(photos)) {
-                    optional.add(new BoostQuery(new ConstantScoreQuery(photos), AREA_SCORE));
-                    areaWords.addAll(name);
+                Optional<Query> named = matching.apply(String.join(" ", name));
+                if (named.isPresent() && visible.exists(named.get())) {
+                    optional.add(new BoostQuery(new ConstantScoreQuery(named.get()), NAME_SCORE));
+                    nameWords.addAll(name);
                 }
             }
         }
@@ -224,7 +231,7 @@ final class WordQuery {
             forms.add(new BoostQuery(new PrefixQuery(new Term(Documents.WORDS, text)), PREFIX_SCORE));
             markedPrefixes.add(text);
         }
-        if (isShortQuery && !word.hasStar() && !areaWords.contains(text) && !anyExists(forms)) {
+        if (isShortQuery && !word.hasStar() && !nameWords.contains(text) && !anyExists(forms)) {
             List<String> similar = Typos.of(text, visible);
             for (String other : similar) {
                 boolean isBest = other.equals(similar.getFirst());

@@ -75,6 +75,10 @@ public final class FilterParser {
     private static final Set<String> TRAILING =
             Set.of("photos", "pictures", "fotos", "bilder", "emails", "e-mails", "mails", "appointments", "termine");
 
+    /** Filters only if the user has such records and no other text follows, as in "films 2022" but not "music school". */
+    private static final Map<String, String> MEDIA =
+            kinds(Map.of("films", "films movies filme serien", "listening", "music musik", "post", "tweets beitrage"));
+
     /** What a question about visits is answered with. */
     private static final String VISITED = "place,trip";
 
@@ -101,8 +105,8 @@ public final class FilterParser {
         /** Whether a photo has these words. */
         boolean isInPhotos(String phrase);
 
-        /** Whether there is any play of audio. */
-        boolean hasListening();
+        /** Whether there is any record of the kind with this code. */
+        boolean hasKind(String code);
     }
 
     private FilterParser(List<Part> parts, Names names, ZonedDateTime now) {
@@ -191,7 +195,7 @@ public final class FilterParser {
         return switch (part.operator()) {
             case "kind" -> add(KIND, kindNamed(folded), at, at + 1);
             case "in", "place" -> add(PLACE, part.value(), at, at + 1);
-            case "subject", "label", "-subject", "-label" ->
+            case "subject", "label", "service", "-subject", "-label", "-service" ->
                 add(part.operator().replace("-", NOT), part.value(), at, at + 1);
             case "has", "-has" -> add(part.operator().replace("-", NOT), "attachment", at, at + 1);
             case "before", "after" -> {
@@ -209,7 +213,7 @@ public final class FilterParser {
 
     private int kind() {
         int phrase = ListeningPhrase.length(words);
-        if (phrase > 0 && names.hasListening()) {
+        if (phrase > 0 && names.hasKind("listening")) {
             asksForListening = true;
             return add(KIND, "listening", 0, phrase);
         }
@@ -217,6 +221,13 @@ public final class FilterParser {
         String next = word(at + 1);
         boolean hasPreposition = DURING.contains(next) || FROM.contains(next) || ABOUT.contains(next);
         String kind = PLURALS.getOrDefault(word(at), hasPreposition ? SINGULARS.getOrDefault(word(at), "") : "");
+        String medium = MEDIA.get(word(at));
+        if (medium != null && endsText(at) && names.hasKind(medium)) {
+            kind = medium;
+            if (word(at).equals("tweets")) {
+                add(ParsedQuery.SERVICE, "X", 0, endOfKind(at));
+            }
+        }
         if (kind.isEmpty()) {
             return 0;
         }
@@ -230,13 +241,16 @@ public final class FilterParser {
         return kind.isEmpty() ? word : kind.equals(MESSAGES) ? "message" : kind;
     }
 
-    /** A kind ends the text: only other filters or a topic may follow it. */
-    private int trailingKind(int at) {
+    /** Whether only other filters or a topic follow a word. */
+    private boolean endsText(int at) {
         String next = word(at + 1);
-        boolean endsText = next.isEmpty()
+        return next.isEmpty()
                 || Stream.of(DURING, BOUNDS, FROM, ABOUT).anyMatch(prepositions -> prepositions.contains(next))
                 || date(at + 1, false).isPresent();
-        return TRAILING.contains(word(at)) && endsText && !has(KIND)
+    }
+
+    private int trailingKind(int at) {
+        return TRAILING.contains(word(at)) && endsText(at) && !has(KIND)
                 ? add(KIND, PLURALS.getOrDefault(word(at), ""), at, endOfKind(at))
                 : at;
     }

@@ -33,7 +33,10 @@ public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> fil
     /** The type of a filter whose value is {@code attachment}. */
     public static final String HAS = "has";
 
-    /** Before one of the last three types, turns the filter into its opposite. */
+    /** The type of a filter whose value is the name or code of a service. */
+    public static final String SERVICE = "service";
+
+    /** Before one of the last four types, turns the filter into its opposite. */
     public static final String NOT = "not-";
 
     /** In the value of a time filter, an open end. */

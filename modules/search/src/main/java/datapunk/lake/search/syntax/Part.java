@@ -22,7 +22,7 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     static final int MAX_TYPED = 12;
 
     private static final String FILTER =
-            "(?i:(kind|in|place|from|with|person|before|after|-?subject|-?label|-?has(?=:attachments?(?!\\S))):)";
+            "(?i:(kind|in|place|from|with|person|before|after|-?subject|-?label|-?service|-?has(?=:attachments?(?!\\S))):)";
     private static final String QUOTED = "[\"“„]([^\"“”„]*+)[\"”“]";
 
     /** A minus before a digit is a sign, and one before a space is a dash. */

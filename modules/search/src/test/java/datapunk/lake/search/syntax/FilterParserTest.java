@@ -39,7 +39,7 @@ class FilterParserTest {
         }
 
         @Override
-        public boolean hasListening() {
+        public boolean hasKind(String code) {
             return true;
         }
 
@@ -110,6 +110,10 @@ class FilterParserTest {
             songs of experience in Tokyo   | songs of experience | place=Tokyo
             posts about rent               | rent    | kind=posts
             The Who in Tokyo               | The Who | place=Tokyo
+            x service:X -service:Netflix   | x       | service=X not-service=Netflix
+            films on Netflix               | Netflix | kind=films
+            tweets about bees              | bees    | service=X kind=post
+            music school kind:note         | music school | kind=note
             x has:attachment -label:Spam   | x       | has=attachment not-label=Spam
             Subject:"my order" label:work  | ''      | subject=my order label=work
             x from:bob after:2019          | x       | person=bob time=2020-01-01/..

@@ -40,9 +40,12 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
                      'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call'))
             when %2$s and s.kind = 'watch' then
            array[concat('medium:', coalesce(i.attributes ->> 'medium', i.attributes ->> 'header')),
-                 concat('timealternatives:', i.attributes ->> 'timeAlternatives')]
+                 concat('timealternatives:', i.attributes ->> 'timeAlternatives'),
+                 concat('profile:', left(i.attributes ->> 'profile', 300)),
+                 'background:' || is_background(s.feed, i.attributes, null)]
+            when %2$s and s.kind = 'web_visit' then array['background:' || is_background(s.feed, i.attributes, null)]
        end
-       || case when %2$s and s.kind in ('call', 'watch') and i.t_end > i.start and isfinite(i.t_end)
+       || case when %2$s and s.kind in ('call', 'watch', 'event') and i.t_end > i.start and isfinite(i.t_end)
                then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end,
        case when %2$s and i.text_hashes is not null then
            array(select unnest(array[d.number::text,

@@ -94,7 +94,7 @@ public final class EntryMerger {
     }
 
     /** A web address without its scheme, {@code www}, fragment and last slash. */
-    private static String page(String link) {
+    public static String page(String link) {
         String page = link.substring(link.indexOf("://") < 0 ? 0 : link.indexOf("://") + 3);
         page = page.startsWith("www.") ? page.substring(4) : page;
         int fragment = page.indexOf('#');

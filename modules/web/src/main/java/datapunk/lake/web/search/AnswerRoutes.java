@@ -74,7 +74,7 @@ public final class AnswerRoutes {
                 bus.ask(AnswersApi.SUGGEST, request, Responses.scopeOf(ctx)).map(RecordJson::write));
     }
 
-    private static Asker readAsker(RoutingContext ctx, Params params) {
+    static Asker readAsker(RoutingContext ctx, Params params) {
         Caller caller = Caller.of(ctx);
         return new Asker(caller.owner(), caller.allowed(), ZoneId.of(params.zone()), GenerationHeader.read(ctx));
     }

@@ -57,7 +57,7 @@ record Details(
         Optional<PlayDetails> play) {
 
     /** A conversation, and the order of a message among those with the same time. */
-    record ChatPosition(UUID conversation, int position) {}
+    record ChatPosition(UUID conversation, int position, String service) {}
 
     /** Numbers of a workout, see the readers of sports formats. */
     static final List<String> NUMBERS =
@@ -109,7 +109,9 @@ record Details(
                         : Optional.empty(),
                 Optional.ofNullable(kind.isInConversation() ? row.getUUID(ItemScan.PARENT) : null)
                         .map(parent -> new ChatPosition(
-                                parent, attributes.getValue("position") instanceof Number n ? n.intValue() : 0)),
+                                parent,
+                                attributes.getValue("position") instanceof Number n ? n.intValue() : 0,
+                                attributes.getValue("service") instanceof String name ? name : "")),
                 play);
     }
 

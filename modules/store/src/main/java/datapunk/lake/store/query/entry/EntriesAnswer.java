@@ -119,6 +119,10 @@ public final class EntriesAnswer {
         writePlay(out, thing);
         text(
                 out,
+                "service",
+                best.details().chat().map(Details.ChatPosition::service).orElse(""));
+        text(
+                out,
                 "conversation",
                 best.details()
                         .chat()

@@ -1,0 +1,86 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.store.Period;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The calls of {@code search} that count and list the records of one topic. What several sources have counts once. */
+public final class BrowseApi {
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    /** Returns the topics of which the caller may read a record. */
+    public static final Call<ListTopics, Topics> TOPICS = new Call<>("search.topics.list", DEADLINE);
+
+    /** Counts some records of a topic by day and service, and returns their top lists. */
+    public static final Call<Selection, TopicSummary> SUMMARISE = new Call<>("search.topic.summarise", DEADLINE);
+
+    /** Returns one page of those records, the latest first; fault {@code search-invalid} for a wrong cursor. */
+    public static final Call<ListRecords, TopicRecords> LIST = new Call<>("search.topic.list", DEADLINE);
+
+    private BrowseApi() {}
+
+    /** The kinds of data that share one page. */
+    public enum Topic {
+        MUSIC,
+        FILMS,
+        WEB,
+        POSTS,
+        NOTES,
+        APPOINTMENTS,
+        TASKS,
+        PURCHASES,
+        APPS
+    }
+
+    /** What a top list ranks. */
+    public enum TopList {
+        ARTISTS,
+        TRACKS,
+        SHOWS,
+        TITLES,
+        CHANNELS,
+        SITES,
+        SEARCHES
+    }
+
+    /** Requests the topics. */
+    public record ListTopics(Asker asker) implements BusMessage {}
+
+    /** The topics that have records, and whether the index is behind. */
+    public record Topics(List<Topic> topics, boolean indexing) implements BusMessage {}
+
+    /** The records of a topic in a period, optionally only those of one service or of one {@link TopRow}. */
+    public record Selection(Asker asker, Topic topic, Period period, Optional<String> service, Optional<Long> row)
+            implements BusMessage {}
+
+    /**
+     * The figures of a selection.
+     *
+     * @param total includes records without a date
+     * @param services what the total would be for each service
+     * @param omitted the top lists that have too many different names to be counted
+     */
+    public record TopicSummary(
+            int total,
+            Map<String, Integer> days,
+            Map<String, Integer> services,
+            List<TopRow> top,
+            List<TopList> omitted,
+            boolean indexing)
+            implements BusMessage {}
+
+    /** One name in a top list. The detail of a track is its artist. */
+    public record TopRow(TopList list, String id, String name, String detail, int count) {}
+
+    /** Requests a page. {@code after} is the {@code next} of the previous one. */
+    public record ListRecords(Selection selection, int limit, Optional<String> after) implements BusMessage {}
+
+    /** One page of records. */
+    public record TopicRecords(List<SearchHit> results, Optional<String> next, boolean indexing)
+            implements BusMessage {}
+}

@@ -1,0 +1,130 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.search.BrowseApi.Topic;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.Medium;
+import datapunk.lake.timeline.entry.Entry;
+import datapunk.lake.timeline.entry.EntryMerger;
+import datapunk.lake.timeline.entry.Play;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.lucene.document.BinaryDocValuesField;
+import org.apache.lucene.document.LongPoint;
+import org.apache.lucene.document.SortedDocValuesField;
+import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.StringHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the index has of a record that belongs to a {@link Topic}. Titles and addresses are only there as hashes.
+ *
+ * @param likeness a hash of the title or address by which the records of several sources are merged; 0 if there is none
+ * @param names the IDs of its {@link RankedName}s
+ */
+public record IndexedActivity(Origin origin, long likeness, List<Long> names) {
+    static final String ORIGIN = "origin";
+    static final String HASHES = "hashes";
+
+    /** The facts that many records share. */
+    public record Origin(
+            ObservationKind kind,
+            String source,
+            String service,
+            Optional<Medium> medium,
+            boolean isPreview,
+            String profile) {
+        static Origin decode(BytesRef value) {
+            String[] parts = value.utf8ToString().split("\0", 6);
+            return new Origin(
+                    ObservationKind.valueOf(parts[0]),
+                    parts[1],
+                    parts[2],
+                    Medium.of(parts[3]),
+                    Boolean.parseBoolean(parts[4]),
+                    parts[5]);
+        }
+    }
+
+    /** Matches the records of a topic whose stored time is in a period. Those without one have the smallest time. */
+    public static Query match(Topic topic, Period period) {
+        return LongPoint.newRangeQuery(topic.name(), period.from(), period.to() - 1);
+    }
+
+    static void add(List<IndexableField> fields, FeedItem item, String service) {
+        Map<String, String> attributes = item.tags().envelope();
+        String isBackground = attributes.getOrDefault("background", "");
+        Topic topic = findTopic(item);
+        if (topic == null || (topic == Topic.WEB && Boolean.parseBoolean(isBackground))) {
+            return;
+        }
+        String medium = toPlay(item).map(play -> play.medium().code()).orElse("");
+        String origin = String.join(
+                "\0",
+                item.kind().name(),
+                item.feed(),
+                service,
+                medium,
+                isBackground,
+                attributes.getOrDefault("profile", ""));
+        List<RankedName> names = RankedName.listFor(item);
+        ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * (1 + names.size())).putLong(hash(describeLikeness(item)));
+        names.forEach(name -> hashes.putLong(name.computeId()));
+        fields.add(new LongPoint(topic.name(), item.key().start()));
+        fields.add(new SortedDocValuesField(ORIGIN, new BytesRef(origin)));
+        fields.add(new BinaryDocValuesField(HASHES, new BytesRef(hashes.array())));
+    }
+
+    static IndexedActivity decode(Origin origin, BytesRef value) {
+        ByteBuffer hashes = ByteBuffer.wrap(value.bytes, value.offset, value.length);
+        long likeness = hashes.getLong();
+        List<Long> names = new ArrayList<>(2);
+        while (hashes.hasRemaining()) {
+            names.add(hashes.getLong());
+        }
+        return new IndexedActivity(origin, likeness, names);
+    }
+
+    static long hash(String text) {
+        var bytes = new BytesRef(text);
+        return text.isEmpty() ? 0 : StringHelper.murmurhash3_x64_128(bytes.bytes, 0, bytes.length, 0)[0];
+    }
+
+    static Optional<Play> toPlay(FeedItem item) {
+        var entry = new Entry(
+                item.key().id(), item.feed(), item.kind(), 0, 0, item.texts().title(), "");
+        List<String> people = item.texts().people();
+        return Medium.of(item.tags().envelope().getOrDefault("medium", ""))
+                .map(medium -> new Play(entry, medium, people.isEmpty() ? "" : people.getFirst()));
+    }
+
+    private static String describeLikeness(FeedItem item) {
+        if (item.kind() == ObservationKind.EVENT) {
+            return item.texts().title().strip();
+        }
+        List<String> links = item.texts().links();
+        return toPlay(item)
+                .map(Play::titleKey)
+                .orElseGet(() -> links.isEmpty() ? "" : EntryMerger.page(links.getFirst()));
+    }
+
+    private static @Nullable Topic findTopic(FeedItem item) {
+        return switch (item.kind()) {
+            case WATCH -> item.isAudio() ? Topic.MUSIC : Topic.FILMS;
+            case WEB_VISIT, SEARCH -> Topic.WEB;
+            case POST -> item.feed().equals("x.likes") ? null : Topic.POSTS;
+            case NOTE -> Topic.NOTES;
+            case EVENT -> Topic.APPOINTMENTS;
+            case TASK -> Topic.TASKS;
+            case PURCHASE -> Topic.PURCHASES;
+            case APP_USE, INSTALL -> Topic.APPS;
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { Hit } from '../api/search'
+  import { nameOf } from '../logic/entries'
+  import { destination, kindLabel } from '../logic/search-rows'
+  import { sourceName } from '../logic/sources'
+  import { formatRoute } from '../logic/url'
+  import { lake } from '../state/lake.svelte'
+  import { href } from '../state/router.svelte'
+  import { w } from '../words'
+  import { dayOf, fullDay } from '../words/format'
+
+  /** Records under their dates. Each opens on its day, or in a dialog if it has none. */
+  let { hits }: { hits: Hit[] } = $props()
+
+  const dates = $derived([...new Set(hits.map(({ date }) => date))])
+  const linkTo = (hit: Hit) => formatRoute(destination(hit, lake.life) ?? { page: 'search', search: { record: hit.id } })
+
+  function describe({ kind, title, person, snippet, cancelled }: Hit): string {
+    const name = nameOf(person ?? '').replace(/ - Topic$/, '')
+    return [cancelled && w.people.cancelled, kind === 'search' && kindLabel(kind), name, title && snippet].filter(Boolean).join(' · ')
+  }
+</script>
+
+{#each dates as date (date)}
+  <section>
+    <h2>{#if date}<a class="link" href={href('day', date)}>{fullDay(dayOf(date))}</a>{:else}{w.browse.undated}{/if}</h2>
+    <ul>
+      {#each hits.filter((hit) => hit.date === date) as hit, i (i)}
+        <li>
+          <a href={linkTo(hit)} data-testid="topic-record">
+            <span class="text"><bdi>{hit.title || hit.snippet || kindLabel(hit.kind)}</bdi> <bdi class="dim">{describe(hit)}</bdi></span>
+            <span class="small dim">{sourceName(hit.source)}</span>
+          </a>
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/each}
+
+<style>
+  section {
+    padding: var(--s8) 0;
+    border-top: 1px solid var(--line);
+  }
+
+  li a {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: baseline;
+    gap: 0 var(--s16);
+    margin: 0 calc(-1 * var(--s8));
+    padding: var(--s4) var(--s8);
+    border-radius: var(--r);
+  }
+
+  li a:hover {
+    background: var(--press);
+  }
+
+  .text {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow-wrap: anywhere;
+  }
+</style>
