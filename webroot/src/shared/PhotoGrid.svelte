@@ -4,12 +4,16 @@
   import { type PhotoSource, takenText } from './photos'
   import type { SharedPhoto } from './view'
 
-  let { photos, source, onopen }: { photos: SharedPhoto[]; source: PhotoSource; onopen: (photo: SharedPhoto) => void } = $props()
+  /** A strip shows one row of photos, spread over the day. */
+  let { photos, source, onopen, isStrip = false }: { photos: SharedPhoto[]; source: PhotoSource; onopen: (photo: SharedPhoto) => void; isStrip?: boolean } = $props()
+  const COLUMNS = 4
+  const more = $derived(isStrip ? Math.max(0, photos.length - COLUMNS) : 0)
+  const shown = $derived(more ? photos.filter((_, i) => (i * COLUMNS) % photos.length < COLUMNS) : photos)
 </script>
 
-<ul aria-label={w.shared.photos}>
-  {#each photos as photo (photo.id)}
-    <li><button aria-label={w.shared.photo(takenText(photo))} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button></li>
+<ul class:strip={isStrip} aria-label={w.shared.photos}>
+  {#each shown as photo (photo.id)}
+    <li><button aria-label={w.shared.photo(takenText(photo))} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button>{#if more && photo === shown.at(-1)}<b class="small num" aria-hidden="true">+{more}</b>{/if}</li>
   {/each}
 </ul>
 
@@ -30,5 +34,28 @@
     border-radius: 4px;
     background: none;
     cursor: zoom-in;
+  }
+
+  .strip {
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    margin-top: 0;
+    margin-inline-start: 68px;
+  }
+
+  .strip button {
+    aspect-ratio: 4 / 3;
+  }
+
+  li {
+    position: relative;
+  }
+
+  b {
+    position: absolute;
+    inset: 3px 3px auto auto;
+    padding: 0 var(--s4);
+    border-radius: 4px;
+    background: var(--sheet);
+    pointer-events: none;
   }
 </style>

@@ -17,7 +17,7 @@ export const stepsOf = (day: SharedDay): Step[] => [...day.stays, ...day.routes]
 export const nameOf = (stay: SharedStay): string => (stay.name ? w.placeName(stay.name) : stay.town || w.shared.stay)
 
 /** The towns of a day, each once. */
-export const townsOf = (day: SharedDay): string[] => [...new Set(day.stays.flatMap((stay) => stay.town || []))]
+const townsOf = (day: SharedDay): string[] => [...new Set(day.stays.flatMap((stay) => stay.town || []))]
 
 const HUES = 10
 
