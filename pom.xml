@@ -70,6 +70,7 @@
     <zstd.version>1.5.7-28</zstd.version>
     <jsoup.version>1.24.1</jsoup.version>
     <biweekly.version>0.6.8</biweekly.version>
+    <vinnie.version>2.0.2</vinnie.version>
     <html-sanitizer.version>20260101.1</html-sanitizer.version>
     <libphonenumber.version>9.0.46</libphonenumber.version>
     <mime4j.version>0.8.15</mime4j.version>
@@ -273,6 +274,11 @@
         <groupId>net.sf.biweekly</groupId>
         <artifactId>biweekly</artifactId>
         <version>${biweekly.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.mangstadt</groupId>
+        <artifactId>vinnie</artifactId>
+        <version>${vinnie.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.james</groupId>

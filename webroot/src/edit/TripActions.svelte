@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { Life, Trip } from '../logic/life'
   import { tripTitle } from '../logic/titles'
+  import Export from '../settings/Export.svelte'
   import { correct } from '../state/corrections.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import { dayRange, isoOf } from '../words/format'
   import EditDialog from './EditDialog.svelte'
 
-  /** Renames a trip, merges it with a neighbour, or dismisses it. */
+  /** Renames a trip, merges it with a neighbour, dismisses it or exports it. */
   let { life, trip }: { life: Life; trip: Trip } = $props()
   const s = w.lifeEdits
   let shown = $state<'rename' | 'merge' | undefined>()
+  let isExporting = $state(false)
   let name = $state('')
   let choice = $state(0)
 
@@ -35,7 +37,9 @@
   <button class="link" onclick={() => open('rename')}>{s.rename}</button>
   {#if neighbours.length}<button class="link" onclick={() => open('merge')}>{s.merge}</button>{/if}
   <button class="link" onclick={dismiss}>{s.dismiss}</button>
+  <button class="link" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{w.settings.exportTrip}</button>
 </p>
+{#if isExporting}<Export bind:open={isExporting} trip={isoOf(trip.from)} />{/if}
 {#if shown === 'rename'}
   <EditDialog title={s.rename} hint={s.titleHint} corrections={name.trim() === (trip.name ?? '') ? [] : [{ kind: 'name-trip', ...spanDays(), name: name.trim() }]} done={s.renamed} {onclose}>
     <label><span class="small dim">{s.title}</span><input class="input" maxlength="200" bind:value={name} /></label>

@@ -37,8 +37,8 @@
     <input class="input" aria-label={s.title} placeholder={lake.session?.account.name} bind:value={typed} autocomplete="name" aria-invalid={!!problem} aria-describedby={hintId} data-testid="display-name" />
     <button class="button">{s.save}</button>
   </form>
-  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
-  <p class="small dim" id={hintId}>{s.about(lake.session?.account.name ?? '')}</p>
+  {#if problem}<p class="line wrong" role="alert">{problem}</p>{/if}
+  <p class="line small dim" id={hintId}>{s.about(lake.session?.account.name ?? '')}</p>
 </Section>
 
 <style>
@@ -48,7 +48,9 @@
     margin: var(--s8) 0;
   }
 
-  p {
-    margin-bottom: var(--s8);
+  @media (min-width: 701px) {
+    p {
+      padding: 0 var(--s12);
+    }
   }
 </style>

@@ -2,34 +2,39 @@
   import X from '@lucide/svelte/icons/x'
   import { createExportLink, type ExportProgress, findExport, loadExport } from '../api/exports'
   import { errorText } from '../api/http'
-  import { EXPORTS, type Export, exportQuery, type Format, isList, shareDone } from '../logic/exports'
+  import { EXPORTS, type Export, exportQuery, type Format, hasFiles, isList, shareDone } from '../logic/exports'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import { download, saveAs } from './saveFile'
 
-  /** Asks what to export and in which format, and shows the progress of the download. */
-  let { open = $bindable() }: { open: boolean } = $props()
+  /** Asks what to export and in which format, and shows the progress of the download. `trip` is a day of the only trip to export. */
+  let { open = $bindable(), trip = '' }: { open: boolean; trip?: string } = $props()
   const POLL_MILLISECONDS = 400
+  const LAST_DAY = '9998-12-31'
   const s = w.settings
-  let dialog: HTMLDialogElement
-  let what = $state<Export>('everything')
-  let format = $state<Format>('csv')
+  let dialog: HTMLDialogElement | null
+  let what = $derived<Export>(trip ? 'moves' : 'everything')
+  let format = $derived<Format>(trip && (what === 'moves' || what === 'points') ? 'gpx' : EXPORTS[what][0])
+  let first = $state('')
+  let last = $state('')
   let originals = $state(false)
   let work = $state.raw<AbortController | undefined>()
   let progress = $state.raw<ExportProgress | undefined>()
   let message = $state('')
   const formats = $derived<readonly Format[]>(EXPORTS[what])
-  const chosen = $derived(formats.includes(format) ? format : EXPORTS[what][0])
+  const kinds = $derived((Object.keys(EXPORTS) as Export[]).filter((kind) => !trip || (kind !== 'contacts' && kind !== 'trips')))
+  const isLimited = $derived(!!(trip || first || last))
   const percent = $derived(progress ? Math.round(shareDone(progress) * 100) : 0)
 
   $effect(() => {
-    if (open && !dialog.open) dialog.showModal()
-    if (!open && dialog.open) dialog.close()
+    if (open && !dialog?.open) dialog?.showModal()
+    if (!open && dialog?.open) dialog.close()
   })
 
   function close() {
     work?.abort()
     message = ''
+    dialog?.close()
     open = false
   }
 
@@ -52,16 +57,16 @@
   async function save(e: SubmitEvent) {
     e.preventDefault()
     const abort = new AbortController()
-    const query = exportQuery(what, chosen, originals)
+    const query = exportQuery(what, format, originals, { trip, first, last })
     work = abort
     progress = undefined
     message = ''
     try {
-      if (isList(what)) saveAs(`${s.exports[what]}.${chosen}`, await loadExport(query, abort.signal))
+      if (isList(what)) saveAs(`${s.exports[what]}${trip && ` ${trip}`}.${format}`, await loadExport(query, abort.signal))
       else message = describeEnd(await stream(query, abort.signal))
       if (!message) {
         toasts.info(s.exportDone)
-        open = false
+        close()
       }
     } catch (error) {
       if (!abort.signal.aborted) message = errorText(error)
@@ -73,30 +78,41 @@
 
 <dialog bind:this={dialog} onclose={close} aria-labelledby="export-title">
   <header>
-    <h2 id="export-title">{s.exportTitle}</h2>
+    <h2 id="export-title">{trip ? s.exportTrip : s.exportTitle}</h2>
     <button class="button plain icon tool" aria-label={w.close} onclick={close}><X size={20} strokeWidth={1.75} /></button>
   </header>
   <form onsubmit={save}>
-    <fieldset hidden={!!work}>
-      <legend>{s.exportWhat}</legend>
-      {#each Object.keys(EXPORTS) as Export[] as e (e)}<label><input type="radio" name="what" value={e} bind:group={what} />{s.exports[e]}</label>{/each}
-    </fieldset>
+    <div class="choices" hidden={!!work}>
+      <label class="wide"><span class="small dim">{s.exportWhat}</span>
+        <select class="input" bind:value={what} data-testid="export-kind">{#each kinds as kind (kind)}<option value={kind}>{s.exports[kind]}</option>{/each}</select>
+      </label>
+      {#if !trip && what !== 'contacts'}
+        <label><span class="small dim">{s.exportFirst}</span><input class="input" type="date" max={last || LAST_DAY} bind:value={first} /></label>
+        <label><span class="small dim">{s.exportLast}</span><input class="input" type="date" min={first} max={LAST_DAY} bind:value={last} /></label>
+      {/if}
+    </div>
     <fieldset hidden={!!work}>
       <legend>{s.exportAs}</legend>
-      {#each formats as f (f)}<label><input type="radio" name="format" value={f} checked={f === chosen} onchange={() => (format = f)} />{s.formats[f]}</label>{/each}
+      {#each formats as f (f)}<label><input type="radio" name="format" value={f} checked={f === format} onchange={() => (format = f)} />{s.formats[f]}</label>{/each}
       {#if what === 'everything'}
-        <p class="dim">{s.exportEverything}</p>
+        <p class="dim">{isLimited ? s.exportPeriod : s.exportEverything}</p>
         <label><input type="checkbox" bind:checked={originals} aria-describedby="export-originals" />{s.withOriginals}</label>
-        <p class="dim" id="export-originals">{s.withOriginalsText}</p>
+        <p class="dim" id="export-originals">{isLimited ? s.periodOriginalsText : s.withOriginalsText}</p>
       {:else if what === 'items'}
         <p class="dim">{s.exportItems}</p>
+      {:else if what === 'appointments' && isLimited}
+        <p class="dim">{s.exportSeries}</p>
       {/if}
     </fieldset>
-    {#if message}<p class="wide" role="alert">{message}</p>{/if}
-    {#if work && !isList(what)}
-      <p class="wide dim">{progress ? s.exportProgress(progress.records, progress.bytes) : ''} {s.exportContinues}</p>
+    {#if trip}<p class="small dim">{s.exportUnclipped}</p>{/if}
+    {#if hasFiles(what) && !(what === 'everything' && originals)}
+      <p role="status"><b>{s.filesLeftOut}</b> {what === 'everything' ? s.tickOriginals : s.chooseEverything}</p>
     {/if}
-    <div class="foot wide">
+    {#if message}<p role="alert">{message}</p>{/if}
+    {#if work && !isList(what)}
+      <p class="dim">{progress ? s.exportProgress(progress.records, progress.bytes) : ''} {s.exportContinues}</p>
+    {/if}
+    <div class="foot">
       {#if work}
         <div class="progress" role="progressbar" aria-label={s.exportTitle} aria-valuenow={percent} aria-valuemin="0" aria-valuemax="100"><i style:width="{percent}%"></i></div>
         <button type="button" class="button" onclick={close}>{isList(what) ? s.stop : w.close}</button>
@@ -122,8 +138,19 @@
 
   form {
     display: grid;
-    grid-template-columns: 2fr 3fr;
-    gap: var(--s16) var(--s24);
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s16);
+  }
+
+  .choices:not([hidden]) {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s12);
+  }
+
+  .input {
+    width: 100%;
+    margin-top: var(--s4);
   }
 
   fieldset {
@@ -139,7 +166,7 @@
     font: var(--t13);
   }
 
-  label {
+  fieldset label {
     display: flex;
     align-items: center;
     gap: var(--s8);
@@ -147,7 +174,7 @@
     cursor: pointer;
   }
 
-  input {
+  fieldset input {
     width: 18px;
     height: 18px;
     margin: 0;
@@ -181,11 +208,7 @@
   }
 
   @media (max-width: 700px) {
-    form {
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    label {
+    fieldset label {
       min-height: 44px;
     }
   }

@@ -1852,7 +1852,7 @@ paths:
       tags: [lake]
       operationId: export
       x-access: member
-      summary: Export the whole account as a ZIP file, or one kind of data.
+      summary: Export the whole account, a period or a trip as a ZIP file, or one kind of data.
       description: |
         The response is streamed. If the export fails partway, the connection is reset. An account can run two exports
         at a time, and a process three (`exports-busy`). Unknown parameters are refused. `docs/using/export.md` describes the
@@ -1862,14 +1862,20 @@ paths:
           in: query
           description: |
             `points`, `measurements` or `items`; a timeline list such as `stays`; a group such as `mail`; or a kind
-            such as `heart_rate`. Omit it for the whole account.
+            such as `heart_rate`. Omit it for all kinds. `vcf` needs `contacts`, and `ics` needs `appointments`.
           schema: {type: string}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
+        - name: trip
+          in: query
+          description: |
+            Any day of a trip, in place of `from` and `to` (`trip-unknown`). With `format=gpx`, the default kind is
+            `moves`. The ZIP file of a trip or period has no edits, hidden or undated items, or uploads.
+          schema: {type: string, format: date}
         - name: format
           in: query
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
-          schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml, parquet]}
+          schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml, parquet, vcf, ics]}
         - {name: originals, in: query, description: 'Add uploaded files, photos, videos, emails and documents to the ZIP file.', schema: {type: boolean, default: false}}
         - {name: link, in: query, description: 'Authorises the request in place of the header; see `/api/export/link`.', schema: {type: string}}
       responses:

@@ -57,6 +57,7 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .waitFor();
 
             session.go("#/settings/data").button("Export").click();
+            session.awaitText("document files are not included");
             session.page.getByLabel("Include originals").check();
             session.assertAccessible();
             session.saveScreenshot("export-everything");
@@ -79,7 +80,7 @@ class DeleteAndExportIT extends BrowserTestCase {
             client.undo(client.imports().getJsonObject(0).getString("id"));
 
             session.go("#/settings/data").button("Export").click();
-            session.page.getByLabel("All points").check();
+            session.byTestId("export-kind").selectOption("points");
             Download download = session.page.waitForDownload(
                     () -> session.byTestId("save-export").click());
             Path export = folder.resolve("points.csv");

@@ -2,6 +2,7 @@ package datapunk.lake.app.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
@@ -10,6 +11,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShareClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +60,20 @@ class SharedPageIT extends BrowserTestCase {
     }
 
     @Test
+    void theOwnerExportsATripAsGpx() throws IOException {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.page.navigate(lake.link());
+            session.awaitIdle().go("#/trip/2021-05-10").button("Export trip").click();
+            Path file = session.page
+                    .waitForDownload(() -> session.byTestId("save-export").click())
+                    .path();
+            String gpx = Files.readString(file);
+            assertTrue(gpx.contains("<time>2021-05-11"));
+            assertFalse(gpx.contains("<time>2021-05-07"));
+        }
+    }
+
+    @Test
     void aTripIsShownWithoutTheSessionOfASignedInBrowser() {
         JsonObject link = shares.create(
                 JsonObject.of("from", "2021-05-09", "to", "2021-05-15", "title", "May <b>*", "photos", true));
@@ -76,9 +92,9 @@ class SharedPageIT extends BrowserTestCase {
             assertThat(session.byTestId("shared-photo").locator("img")).isVisible();
             session.checkPage("shared-trip");
 
-            session.button("Tuesday, 11 May").click();
+            session.button("Tue 11").click();
             assertThat(session.byTestId("shared-steps")).containsText("Lisbon");
-            Locator photo = session.byTestId("shared-photo");
+            Locator photo = session.page.getByTestId("shared-photo").and(session.page.getByLabel("11 May 2021, 10:00"));
             photo.press("Enter");
             assertThat(session.byTestId("shared-viewer").getByAltText("Photo from 11 May 2021, 10:00"))
                     .isVisible();

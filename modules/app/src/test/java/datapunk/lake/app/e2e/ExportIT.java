@@ -172,14 +172,26 @@ class ExportIT {
     @Test
     void refusesWhatItCannotDo() {
         Map.of(
-                        "kind=pionts", "The kinds are points, measurements",
-                        "kind=", "The kinds are",
-                        "kind=steps&format=gpx", "Use ndjson, csv, parquet.",
-                        "kind=health&format=csv", "Use ndjson.",
-                        "kind=points&form=2020-01-01", "form is unknown",
-                        "from=2020-01-01", "kind is needed",
-                        "kind=points&originals=true", "only to the whole account",
-                        "kind=points&from=2020-01-02&to=2020-01-01", "later than from")
+                        "kind=pionts",
+                        "The kinds are points, measurements",
+                        "kind=",
+                        "The kinds are",
+                        "kind=steps&format=gpx",
+                        "Use ndjson, csv, parquet.",
+                        "kind=health&format=csv",
+                        "Use ndjson.",
+                        "kind=points&form=2020-01-01",
+                        "form is unknown",
+                        "from=2020-01-01&format=csv",
+                        "kind is needed",
+                        "trip=2020-01-01&to=2020-01-02",
+                        "cannot be combined",
+                        "kind=calendar&format=ics",
+                        "not available",
+                        "kind=points&originals=true",
+                        "only to the whole account",
+                        "kind=points&from=2020-01-02&to=2020-01-01",
+                        "later than from")
                 .forEach((query, hint) -> {
                     HttpResponse<String> response = http.send(lake.request("/api/export?" + query));
                     assertEquals(400, response.statusCode(), query);

@@ -11,6 +11,7 @@ import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.vobject.RepeatedKeys;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.contact.ContactColumn;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashSet;

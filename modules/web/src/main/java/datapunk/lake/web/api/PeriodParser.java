@@ -35,7 +35,7 @@ public final class PeriodParser {
     }
 
     /** Reads a UTC day, days since the epoch. */
-    static int day(String name, String text) {
+    public static int day(String name, String text) {
         return (int) date(name, text).toEpochDay();
     }
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes a whole account as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
+/** Writes an account or a period as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
 final class AccountArchive {
     private static final List<LifePart> TIMELINE =
             List.of(LifePart.STAYS, LifePart.MOVES, LifePart.PLACES, LifePart.TRIPS, LifePart.NOTES);
@@ -33,31 +33,43 @@ final class AccountArchive {
     private final ExportProgress progress;
     private final Owner owner;
     private final ExportZip zip;
+    private final Period period;
 
-    AccountArchive(Bus bus, ExportProgress progress, ExportZip zip) {
+    AccountArchive(Bus bus, ExportProgress progress, ExportZip zip, Period period) {
         this.bus = bus;
         this.progress = progress;
         this.owner = progress.owner();
         this.zip = zip;
+        this.period = period;
     }
 
     /** Writes it, with the originals in this store if there is one. Edits come first, so an import obeys them. */
     void write(Optional<OriginalStore> store) throws IOException {
-        var source = new RecordSource(bus, progress, Period.ALWAYS);
+        var source = new RecordSource(bus, progress, period);
         progress.expect(source.count(_ -> true), 0);
-        Optional<ArchiveOriginals> originals = store.map(found -> new ArchiveOriginals(bus, progress, zip, found));
+        Optional<ArchiveOriginals> originals =
+                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, source.selectFiles()));
         if (originals.isPresent()) {
             originals.get().count();
         }
-        writeEdits();
-        writePrivacyZones(); // before the records, so that a truncated export protects what it has
-        writeGeofences();
-        for (RecordShape shape : RecordShape.values()) {
-            writeRecords(shape.code(), source, shape, ExportApi.Versions.ALL);
+        // Edits, zones and geofences would reveal other times, and without the edits an import would show hidden items.
+        if (period.always()) {
+            writeEdits();
+            writePrivacyZones(); // before the records, so that a truncated export protects what it has
+            writeGeofences();
         }
-        writeRecords("items-hidden", source, RecordShape.ITEMS, ExportApi.Versions.HIDDEN);
+        for (RecordShape shape : RecordShape.values()) {
+            writeRecords(
+                    shape.code(), source, shape, period.always() ? ExportApi.Versions.ALL : ExportApi.Versions.SHOWN);
+        }
+        if (period.always()) {
+            writeRecords("items-hidden", source, RecordShape.ITEMS, ExportApi.Versions.HIDDEN);
+        }
         for (LifePart part : TIMELINE) {
-            zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
+            // A place has the totals of all time.
+            if (period.always() || part != LifePart.PLACES) {
+                zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
+            }
         }
         if (originals.isPresent()) {
             originals.get().write();
@@ -131,7 +143,7 @@ final class AccountArchive {
     }
 
     private long writeList(LifePart part, OutputStream out) throws IOException {
-        var list = new ExportRequest.TimelineList(part, Period.ALWAYS, "ndjson");
+        var list = new ExportRequest.TimelineList(part, period, "ndjson");
         var count = new AtomicLong();
         ListPages.fromStore(bus, list.firstPage(owner), RequestScope.NONE).visitFrom(Optional.empty(), element -> {
             ExportZip.writeLine(out, element.encode());

@@ -29,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -59,6 +60,7 @@ final class ArchiveOriginals {
     private final Owner owner;
     private final ExportZip zip;
     private final OriginalStore store;
+    private final Predicate<ItemId> isSelected;
     private final List<ExportApi.UploadedFile> uploads;
     private final Set<String> includedUploads = new HashSet<>();
     private final Map<String, Integer> names = new HashMap<>();
@@ -68,15 +70,24 @@ final class ArchiveOriginals {
     private @Nullable String openFile;
     private @Nullable OutputStream mailbox;
 
-    ArchiveOriginals(Bus bus, ExportProgress progress, ExportZip zip, OriginalStore store) {
+    /** With a selection, no upload is added, because it can contain any other data. */
+    ArchiveOriginals(
+            Bus bus,
+            ExportProgress progress,
+            ExportZip zip,
+            OriginalStore store,
+            Optional<Predicate<ItemId>> selection) {
         this.bus = bus;
         this.progress = progress;
         this.owner = progress.owner();
         this.zip = zip;
         this.store = store;
-        this.uploads = bus.ask(ExportApi.LIST_UPLOADS, new ExportApi.ListUploads(owner))
-                .await()
-                .files();
+        this.isSelected = selection.orElse(_ -> true);
+        this.uploads = selection.isPresent()
+                ? List.of()
+                : bus.ask(ExportApi.LIST_UPLOADS, new ExportApi.ListUploads(owner))
+                        .await()
+                        .files();
         uploads.stream().filter(one -> !one.hasDeletedData()).forEach(one -> includedUploads.add(one.key()));
     }
 
@@ -126,7 +137,9 @@ final class ArchiveOriginals {
         var page = list(new UUID(0, 0)).files();
         while (!page.isEmpty()) {
             for (MediaApi.LocatedFile file : page) {
-                if (wanted.test(file) && file.uploads().stream().noneMatch(includedUploads::contains)) {
+                if (wanted.test(file)
+                        && isSelected.test(file.id())
+                        && file.uploads().stream().noneMatch(includedUploads::contains)) {
                     task.run(file);
                 }
             }

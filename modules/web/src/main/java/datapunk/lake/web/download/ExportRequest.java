@@ -55,11 +55,11 @@ sealed interface ExportRequest {
         }
     }
 
-    /** The whole account. */
-    record Archive(boolean originals) implements ExportRequest {
+    /** The whole account, or its records and timeline in a period. */
+    record Archive(boolean originals, Period period) implements ExportRequest {
         @Override
         public String name() {
-            return "export";
+            return period.always() ? "export" : "period";
         }
 
         @Override
@@ -72,7 +72,8 @@ sealed interface ExportRequest {
     static ExportRequest parse(MultiMap query) {
         for (String name : query.names()) {
             if (!List.of("kind", "from", "to", "format", "originals", "link").contains(name)) {
-                throw Params.malformed(Params.brief(name), "is unknown. Use kind, from, to, format or originals.");
+                throw Params.malformed(
+                        Params.brief(name), "is unknown. Use kind, from, to, trip, format or originals.");
             }
         }
         var params = new Params(query);
@@ -83,13 +84,13 @@ sealed interface ExportRequest {
         }
         Period period = PeriodParser.of(params);
         if (!query.contains("kind")) {
-            if (!period.always() || !format.orElse("zip").equals("zip")) {
-                throw Params.malformed("kind", "is needed for a period or a format other than zip. " + kindNames());
+            if (!format.orElse("zip").equals("zip")) {
+                throw Params.malformed("kind", "is needed for a format other than zip. " + kindNames());
             }
-            return new Archive(originals.equals("true"));
+            return new Archive(originals.equals("true"), period);
         }
         if (originals.equals("true")) {
-            throw Params.malformed("originals", "applies only to the whole account. Omit kind.");
+            throw Params.malformed("originals", "applies only to the whole account, a period or a trip. Omit kind.");
         }
         return parse(params.text("kind").orElse("").toLowerCase(Locale.ROOT), period, format.orElse("ndjson"));
     }
@@ -113,7 +114,7 @@ sealed interface ExportRequest {
                 kind,
                 format,
                 Stream.of(RecordFormat.values())
-                        .filter(known -> known.fits(RecordShape.of(kinds)))
+                        .filter(known -> known.fits(kinds))
                         .map(RecordFormat::code)
                         .toList());
         return new Records(kind, kinds, period, RecordFormat.valueOf(format.toUpperCase(Locale.ROOT)));

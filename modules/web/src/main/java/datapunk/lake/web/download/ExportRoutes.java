@@ -3,6 +3,7 @@ package datapunk.lake.web.download;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.AuditAction;
@@ -115,7 +116,15 @@ public final class ExportRoutes {
     }
 
     private void export(RoutingContext ctx, ExportLinks.Permit permit) {
-        ExportRequest request = ExportRequest.parse(ctx.queryParams());
+        TripPeriod.resolve(bus, ctx, permit.owner())
+                .map(query -> {
+                    send(ctx, permit, ExportRequest.parse(query));
+                    return query;
+                })
+                .onFailure(ctx::fail);
+    }
+
+    private void send(RoutingContext ctx, ExportLinks.Permit permit, ExportRequest request) {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         String file =
                 "lake-" + request.name() + "-" + LocalDate.ofInstant(now, ZoneOffset.UTC) + "." + request.extension();
@@ -141,7 +150,7 @@ public final class ExportRoutes {
                             out);
                 });
             }
-            case ExportRequest.Archive(boolean withOriginals) -> {
+            case ExportRequest.Archive(boolean withOriginals, Period period) -> {
                 // The encoding keeps the server from compressing it again.
                 response.putHeader(HttpHeaders.CONTENT_TYPE, "application/zip")
                         .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
@@ -149,14 +158,14 @@ public final class ExportRoutes {
                 stream(
                         ctx,
                         permit,
-                        (progress, out) -> new AccountArchive(bus, progress, new ExportZip(out, origin))
+                        (progress, out) -> new AccountArchive(bus, progress, new ExportZip(out, origin), period)
                                 .write(Optional.of(originals).filter(_ -> withOriginals)));
             }
         }
     }
 
     private void record(RoutingContext ctx, Owner owner, ExportRequest request) {
-        if (request instanceof ExportRequest.Archive(boolean withOriginals)) {
+        if (request instanceof ExportRequest.Archive(boolean withOriginals, Period period) && period.always()) {
             Audit.record(bus, ctx, owner, AuditAction.ACCOUNT_EXPORTED, withOriginals ? "originals" : "");
         } else {
             Audit.record(bus, ctx, owner, AuditAction.DATA_EXPORTED, request.name() + "." + request.extension());

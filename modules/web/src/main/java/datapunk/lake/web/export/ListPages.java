@@ -57,7 +57,7 @@ public record ListPages(
     }
 
     /** Visits the elements of one page, and returns the cursor of the next. */
-    Optional<String> visit(UnreadBody page, Visitor visitor) throws IOException {
+    public Optional<String> visit(UnreadBody page, Visitor visitor) throws IOException {
         Optional<String> next = Optional.empty();
         page.rewind();
         try (JsonParser in = JSON.createParser(page)) {

@@ -1,5 +1,6 @@
 package datapunk.lake.web.export;
 
+import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
@@ -11,7 +12,9 @@ public enum RecordFormat {
     CSV("text/csv; charset=utf-8"),
     GEOJSON("application/geo+json"),
     GPX("application/gpx+xml"),
-    PARQUET("application/vnd.apache.parquet");
+    PARQUET("application/vnd.apache.parquet"),
+    VCF("text/vcard; charset=utf-8"),
+    ICS("text/calendar; charset=utf-8");
 
     private final String mediaType;
 
@@ -29,17 +32,20 @@ public enum RecordFormat {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether one file can hold records of these shapes. */
-    public boolean fits(Set<RecordShape> shapes) {
+    /** Whether one file can hold records of these kinds. */
+    public boolean fits(Set<ObservationKind> kinds) {
+        Set<RecordShape> shapes = RecordShape.of(kinds);
         return switch (this) {
             case NDJSON -> true;
             case CSV, PARQUET -> shapes.size() == 1;
             case GEOJSON -> !shapes.contains(RecordShape.MEASUREMENTS);
             case GPX -> shapes.equals(Set.of(RecordShape.POINTS));
+            case VCF -> kinds.equals(Set.of(ObservationKind.CONTACT));
+            case ICS -> Set.of(ObservationKind.EVENT, ObservationKind.TASK).containsAll(kinds);
         };
     }
 
-    /** Starts a file for records of shapes that it {@link #fits}. */
+    /** Starts a file for records that it {@link #fits}. */
     public RecordWriter open(OutputStream out, Set<RecordShape> shapes, RecordColumns columns) throws IOException {
         return switch (this) {
             case NDJSON -> new JsonRecordWriter(out, columns, false);
@@ -47,6 +53,8 @@ public enum RecordFormat {
             case CSV -> new CsvRecordWriter(out, shapes.iterator().next(), columns);
             case PARQUET -> new ParquetRecordWriter(out, shapes.iterator().next(), columns);
             case GPX -> new GpxRecordWriter(out, columns);
+            case VCF -> new VcardWriter(out);
+            case ICS -> new CalendarWriter(out);
         };
     }
 }

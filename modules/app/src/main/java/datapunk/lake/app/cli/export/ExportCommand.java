@@ -27,11 +27,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Export everything as a ZIP file, or one kind of data in an open format.",
-            "Importing the ZIP file into another lake gives the same records, edits and timeline."
+            "Export everything, a period or a trip as a ZIP file, or one kind of data in an open format.",
+            "Importing the ZIP file of everything into another lake gives the same records, edits and timeline."
         })
 public final class ExportCommand implements Callable<Integer> {
     private static final String STANDARD_OUTPUT = "-";
+    private static final Pattern KINDS_WITH_FILES =
+            Pattern.compile("(?i)items|photos|media|mail|message|chats?|posts?|documents?");
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -49,24 +51,31 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(
             names = "--kind",
             paramLabel = "KIND",
-            description = "Only points, measurements or items, a group such as mail or health, a kind such as"
+            description = "Only points, measurements or items, a group such as contacts or chats, a kind such as"
                     + " heart_rate, or a list such as stays, moves, places, trips or notes.")
     @Nullable
     String kind;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "With --kind: the first UTC date, or a timestamp.")
+    @Option(names = "--from", paramLabel = "TIME", description = "The first UTC date, or a timestamp.")
     @Nullable
     String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "With --kind: the end, which is not included.")
+    @Option(names = "--to", paramLabel = "TIME", description = "The end, which is not included.")
     @Nullable
     String to;
 
     @Option(
+            names = "--trip",
+            paramLabel = "DATE",
+            description = "Only the trip that includes this day. A .gpx file gets its routes, unless you add --kind.")
+    @Nullable
+    String trip;
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "With --kind: ndjson, csv, geojson, gpx, kml or parquet, where it fits the kind. Default: the"
-                    + " extension of FILE, or ndjson.")
+            description = "With --kind: ndjson, csv, geojson, gpx, kml, parquet, vcf (contacts) or ics (appointments),"
+                    + " where it fits the kind. Default: the extension of FILE, or ndjson.")
     @Nullable
     String format;
 
@@ -89,6 +98,7 @@ public final class ExportCommand implements Callable<Integer> {
             var transfer = new ExportTransfer(client, client.start(parameters()));
             if (toStandardOutput) {
                 transfer.print();
+                describeOmissions(transfer.fileName()).forEach(System.err::println);
                 return 0;
             }
             Path file = Path.of(target).toAbsolutePath();
@@ -98,6 +108,7 @@ public final class ExportCommand implements Callable<Integer> {
                 System.out.println(result.encode());
             } else {
                 describe(result).forEach(options.terminal()::say);
+                describeOmissions(transfer.fileName()).forEach(options.terminal()::say);
             }
         }
         return 0;
@@ -105,16 +116,32 @@ public final class ExportCommand implements Callable<Integer> {
 
     private Map<String, String> parameters() {
         Map<String, String> parameters = new LinkedHashMap<>();
-        Matcher extension = Pattern.compile("(?i)\\.(ndjson|csv|geojson|gpx|kml|parquet|zip)$")
+        Matcher extension = Pattern.compile("(?i)\\.(ndjson|csv|geojson|gpx|kml|parquet|vcf|ics|zip)$")
                 .matcher(target);
         Optional.ofNullable(kind).ifPresent(value -> parameters.put("kind", value));
         Optional.ofNullable(from).ifPresent(value -> parameters.put("from", resolve(value)));
         Optional.ofNullable(to).ifPresent(value -> parameters.put("to", resolve(value)));
+        Optional.ofNullable(trip).ifPresent(value -> parameters.put("trip", resolve(value)));
         Optional.ofNullable(format)
                 .or(() -> extension.find() ? Optional.of(extension.group(1)) : Optional.empty())
                 .ifPresent(value -> parameters.put("format", value));
         parameters.put("originals", Boolean.toString(originals));
         return parameters;
+    }
+
+    private List<String> describeOmissions(String fileName) {
+        List<String> lines = new ArrayList<>();
+        boolean isArchive = fileName.endsWith(".zip");
+        if (isArchive
+                ? !originals
+                : kind != null && KINDS_WITH_FILES.matcher(kind).matches()) {
+            lines.add("Photos, videos, attachments and document files are not included. To get them, add --originals"
+                    + (isArchive ? "." : " and omit --kind."));
+        }
+        if (isArchive && (from != null || to != null || trip != null)) {
+            lines.add("A period or trip does not include edits, hidden items, or undated items such as contacts.");
+        }
+        return lines;
     }
 
     private static String resolve(String time) {

@@ -1,11 +1,11 @@
-package datapunk.lake.formats.contacts;
+package datapunk.lake.model.contact;
 
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** What a column of an address book holds, by its name in English, German, French, Spanish, Italian or Dutch. */
-enum ContactColumn {
+public enum ContactColumn {
     DISPLAY_NAME("displayname|fullname|anzeigename|nomaafficher|nomcomplet|nombremostrado|nombrecompleto|weergavenaam"),
     FIRST_NAME("firstname|givenname|vorname|prenom|nombre|nome|voornaam"),
     MIDDLE_NAME("middlename|weiterevornamen|deuxiemeprenom|segundonombre|secondonome|middelstenaam|tussenvoegsel"),
@@ -37,7 +37,7 @@ enum ContactColumn {
     }
 
     /** Whether a column of this name may have this meaning; faster than {@link #of}. */
-    boolean isMeaningOf(String name) {
+    public boolean isMeaningOf(String name) {
         return name.length() <= LONGEST
                 && !name.isEmpty()
                 && !Character.isDigit(name.charAt(0))
@@ -52,7 +52,7 @@ enum ContactColumn {
     }
 
     /** The meaning of the column with this name. */
-    static ContactColumn of(String name) {
+    public static ContactColumn of(String name) {
         if (name.length() > LONGEST) {
             return OTHER;
         }
