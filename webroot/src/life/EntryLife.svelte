@@ -6,6 +6,7 @@
   import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../words/format'
   import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
+  import { availableTopics } from '../browse/topics.svelte'
   import { hasChats } from '../logic/navigation'
   import RecentPhotos from '../photos/RecentPhotos.svelte'
   import { lake } from '../state/lake.svelte'
@@ -40,6 +41,8 @@
     const counted = steps.get(day)
     return [counted === undefined ? isMeasured && w.vitals.data : w.entries.steps(counted), entries && w.told.entries(entries)].filter(Boolean).join(', ')
   }
+
+  $effect(availableTopics.refresh)
 </script>
 
 <div class="page" data-idle={!!days} data-testid="entry-days">
@@ -49,6 +52,7 @@
     <p class="actions">
       <a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a>
       {#if lake.summary?.features['document']}<a class="button" href="#/documents">{w.documents.see}</a>{/if}
+      {#each availableTopics.all as topic (topic)}<a class="button" href="#/browse/{topic}">{w.browse.topics[topic]}</a>{/each}
     </p>
     <ProfileQuestion />
     <RecentPhotos />

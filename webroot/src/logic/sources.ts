@@ -9,7 +9,7 @@ const BRANDS: Record<string, string> = {
   homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', polarsteps: 'Polarsteps', strava: 'Strava', swarm: 'Swarm',
   instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
   spotify: 'Spotify', 'spotify.account': 'Spotify', lastfm: 'Last.fm', 'lastfm.minutes': 'Last.fm', listenbrainz: 'ListenBrainz', netflix: 'Netflix', 'netflix.history': 'Netflix',
-  x: 'X', 'x.likes': 'X', 'x.messages': 'X', facebook: 'Facebook', firefox: 'Firefox', safari: 'Safari', fitbit: 'Fitbit',
+  x: 'X (Twitter)', 'x.likes': 'X (Twitter)', 'x.messages': 'X', facebook: 'Facebook', firefox: 'Firefox', safari: 'Safari', fitbit: 'Fitbit',
   'fitbit.csv': 'Fitbit', 'fitbit.day': 'Fitbit', 'fitbit.local': 'Fitbit', 'fitbit.converted': 'Fitbit',
 }
 

@@ -305,12 +305,26 @@
       border: 0;
     }
 
+    /* The pager stays where it is on a day with a map. */
+    .wide :global(.above) {
+      max-width: calc(var(--side) - 49px);
+    }
+
+    .wide :global(.pick) {
+      inset-inline: var(--s24) auto;
+    }
+
+    /* Only the year of the dock is shown, because the day has no hours. */
+    .wide {
+      overflow: clip;
+    }
+
     .wide.docked > :global(.story-side) {
-      bottom: 180px;
+      bottom: 55px;
     }
 
     .wide .map-side {
-      inset: 0;
+      inset: 0 0 -125px;
     }
 
     .wide .beside {

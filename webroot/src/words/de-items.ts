@@ -4,7 +4,7 @@ import type { items as en } from './en-items'
 export const items: typeof en = {
   hide: 'Ausblenden',
   hideHint: 'Auf allen Seiten und in der Suche ausblenden. In den Einstellungen wiederherstellbar.',
-  hidden: 'Ausgeblendet. In den Einstellungen wiederherstellbar.',
+  hidden: 'Ausgeblendet. In den Einstellungen unter „Deine Daten“ wiederherstellbar.',
   undo: 'Rückgängig',
   delete: 'Löschen…',
   question: (title) => (title ? `„${title}“ endgültig löschen?` : 'Diesen Eintrag endgültig löschen?'),

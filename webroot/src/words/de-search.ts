@@ -102,6 +102,7 @@ export const search: typeof en = {
     ['in Rom, in:Japan', 'Wo du zu der Zeit warst'],
     ['von Maren, from:maren', 'Absender oder Teilnehmer'],
     ['kind:note', 'Eine Datenart'],
+    ['Filme service:netflix', 'Der Dienst, von dem ein Eintrag stammt'],
     ['subject:Rechnung label:Arbeit', 'Betreff oder Label einer E-Mail'],
     ['Rechnung has:attachment', 'E-Mails mit Anhang'],
   ],

@@ -4,7 +4,7 @@ import { count } from './format'
 export const items = {
   hide: 'Hide',
   hideHint: 'Hide from all pages and searches. Settings lists what you have hidden.',
-  hidden: 'Hidden. You can restore it in Settings.',
+  hidden: 'Hidden. You can restore it in Settings, under Your data.',
   undo: 'Undo',
   delete: 'Delete…',
   question: (title: string) => (title ? `Delete “${title}” permanently?` : 'Delete this item permanently?'),

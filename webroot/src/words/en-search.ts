@@ -103,6 +103,7 @@ export const search = {
     ['in Tokyo, in:Japan', 'Where you were at the time'],
     ['from Maren, from:maren', 'A sender or participant'],
     ['kind:note', 'A type of data'],
+    ['films service:netflix', 'The service that a record comes from'],
     ['subject:invoice label:work', 'The subject or a label of an email'],
     ['invoice has:attachment', 'Emails with an attachment'],
   ] as [syntax: string, meaning: string][],

@@ -42,6 +42,10 @@ final class ListeningBench extends ImportBench {
             if (all.getInteger("plays") != plays) {
                 throw new IOException("Expected " + plays + " plays: " + all.encode());
             }
+            int browsed = lake.json("/api/topics/music", lake.key()).getInteger("total");
+            if (browsed != plays) {
+                throw new IOException("Expected " + plays + " plays on the Music page, not " + browsed + ".");
+            }
             result.put("plays", plays).put("records", records).put("tracks", all.getInteger("total_tracks"));
             ReferenceTable database = ReferenceTable.ofItems(postgres);
             compareQuery("year", FIRST_YEAR + YEARS - 1, lake, database);
@@ -56,12 +60,14 @@ final class ListeningBench extends ImportBench {
         List<double[]> runs = new ArrayList<>();
         for (int i = 1; i <= RUNS; i++) {
             double api = lake.seconds("/api/listening?from=" + fromYear + "-01-01&limit=" + i);
+            double page = lake.seconds("/api/topics/music?from=" + fromYear + "-01-01");
             long start = System.nanoTime();
             database.run("select people[1], title, count(*) from item where t >= '" + fromYear
                     + "-01-01' group by 1, 2 order by 3 desc limit 10");
-            runs.add(new double[] {api, (System.nanoTime() - start) / 1e9});
+            runs.add(new double[] {api, (System.nanoTime() - start) / 1e9, page});
         }
         put(name + "_ms", 1000 * median(runs, run -> run[0]));
         put(name + "_sql_ms", 1000 * median(runs, run -> run[1]));
+        put(name + "_page_ms", 1000 * median(runs, run -> run[2]));
     }
 }

@@ -17,6 +17,7 @@ import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchIndexesApi;
@@ -60,6 +61,7 @@ class PinnedResponsesTest {
             AccountApi.class,
             AlertApi.class,
             AnswersApi.class,
+            BrowseApi.class,
             CacheApi.class,
             ClusterApi.class,
             DeletionApi.class,

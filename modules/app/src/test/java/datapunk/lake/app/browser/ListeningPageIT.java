@@ -3,6 +3,7 @@ package datapunk.lake.app.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -93,6 +94,22 @@ class ListeningPageIT extends BrowserTestCase {
         session.awaitIdle().checkPage("listening-trip");
         artists(session).first().click();
         session.awaitText("9 results");
+    }
+
+    @Test
+    void theMusicPageNarrowsToAYearAndAnArtistAndLeadsToTheDay() {
+        BrowserSession session = open(Screen.PHONE).go("#/browse/music");
+        assertThat(session.byTestId("topic-total")).hasText("21 plays");
+        assertThat(session.byTestId("page-tabs").locator("a")).hasText(new String[] {"Music", "Films and videos"});
+        session.checkPage("browse-music");
+        session.byTestId("time-chart").getByTitle("2019").click();
+        assertThat(artists(session)).hasCount(3);
+        artists(session).getByText("<b>Cornelius</b>").click();
+        assertThat(session.page.getByTestId("topic-record")).hasCount(2);
+        session.byTestId("topic-record").click();
+        assertThat(session.page.getByRole(AriaRole.DIALOG)).containsText("Tune 2");
+        assertThat(session.page.locator("h1")).hasAttribute("data-day", "2019-04-22");
+        session.go("#/browse/posts").awaitText("There is nothing here yet.");
     }
 
     @Test

@@ -148,6 +148,9 @@ final class Life {
                 "ViewingActivity.csv",
                 "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.add("Takeout/Calendar/me.ics", CALENDAR);
+        if (member.get("lastTopic").equals("tasks")) {
+            life.add("tasks.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:3\nSUMMARY:Sweep\nEND:VTODO\nEND:VCALENDAR\n");
+        }
         life.files.put("Takeout/Drive/ticket.pdf", PdfWriter.write(member.fill("The ticket of {word}")));
         life.add("apple_health_export/export.xml", HEALTH);
         life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);

@@ -35,7 +35,7 @@ final class ReadCases {
             GET /api/viewing-profiles | {word}
             GET /api/entry-days | {year}-05-05
             GET /api/listening | {word}
-            GET /api/topics | music
+            GET /api/topics | '{lastTopic}']
             GET /api/topics/{topic=music} | {word}
             GET /api/topics/{topic=music}/records | {word}
             GET /api/listening?place={town} | {word}

@@ -162,6 +162,7 @@ final class CallFixtures {
             case "time" -> DAY + "T12:00";
             case "operation" -> "list";
             case "subject" -> "visits";
+            case "topic" -> "music";
             case "kind" -> "heart_rate";
             case "key" -> deviceKey;
             case "device" -> NAME;

@@ -174,7 +174,7 @@ final class ActivityScan {
     }
 
     private void merge(Period batch) {
-        for (List<Entry> same : EntryMerger.merge(entries)) {
+        for (List<Entry> same : EntryMerger.merge(entries.stream().distinct().toList())) {
             offerIfWithin(batch, same, entry -> entry);
         }
         for (List<Play> same : PlayMatcher.match(plays)) {

@@ -59,7 +59,9 @@ public record RankedName(TopList list, String name, String detail, String key) {
         if (season.find()) {
             return title.substring(0, season.start());
         }
-        return EPISODE.matcher(title).find() ? title.split(": ", 2)[0] : title;
+        String[] parts = title.split(": ", 3);
+        boolean isNamedSeason = parts.length == 3 && parts[1].startsWith(parts[0]);
+        return isNamedSeason || EPISODE.matcher(title).find() ? parts[0] : title;
     }
 
     static String extractHost(String link) {

@@ -222,7 +222,7 @@ public final class FilterParser {
         boolean hasPreposition = DURING.contains(next) || FROM.contains(next) || ABOUT.contains(next);
         String kind = PLURALS.getOrDefault(word(at), hasPreposition ? SINGULARS.getOrDefault(word(at), "") : "");
         String medium = MEDIA.get(word(at));
-        if (medium != null && endsText(at) && names.hasKind(medium)) {
+        if (medium != null && (endsText(at) || word(at + 1).equals("auf")) && names.hasKind(medium)) {
             kind = medium;
             if (word(at).equals("tweets")) {
                 add(ParsedQuery.SERVICE, "X", 0, endOfKind(at));
