@@ -98,6 +98,8 @@
         <p class="dim">{isLimited ? s.exportPeriod : s.exportEverything}</p>
         <label><input type="checkbox" bind:checked={originals} aria-describedby="export-originals" />{s.withOriginals}</label>
         <p class="dim" id="export-originals">{isLimited ? s.periodOriginalsText : s.withOriginalsText}</p>
+      {:else if isLimited && (what === 'documents' || what === 'items')}
+        <p class="dim">{s.exportUndated}</p>
       {:else if what === 'items'}
         <p class="dim">{s.exportItems}</p>
       {:else if what === 'appointments' && isLimited}

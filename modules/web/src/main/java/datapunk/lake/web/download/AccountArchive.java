@@ -48,7 +48,7 @@ final class AccountArchive {
         var source = new RecordSource(bus, progress, period);
         progress.expect(source.count(_ -> true), 0);
         Optional<ArchiveOriginals> originals =
-                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, source.selectFiles()));
+                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, period));
         if (originals.isPresent()) {
             originals.get().count();
         }
@@ -146,8 +146,11 @@ final class AccountArchive {
         var list = new ExportRequest.TimelineList(part, period, "ndjson");
         var count = new AtomicLong();
         ListPages.fromStore(bus, list.firstPage(owner), RequestScope.NONE).visitFrom(Optional.empty(), element -> {
-            ExportZip.writeLine(out, element.encode());
-            count.incrementAndGet();
+            // A note on a place has no date, and is listed for every period.
+            if (period.always() || !"place".equals(element.getString("subject"))) {
+                ExportZip.writeLine(out, element.encode());
+                count.incrementAndGet();
+            }
         });
         return count.get();
     }

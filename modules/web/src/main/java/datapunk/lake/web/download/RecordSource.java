@@ -1,12 +1,9 @@
 package datapunk.lake.web.download;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
-import datapunk.lake.model.Item;
 import datapunk.lake.model.Observation;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.export.RecordColumns;
 import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.export.RecordShape;
@@ -14,11 +11,9 @@ import datapunk.lake.web.export.RecordWriter;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The records of an account in a period. Blocks; for one virtual thread. */
@@ -43,24 +38,6 @@ final class RecordSource {
 
     private List<ExportApi.StreamSize> streams(Predicate<ExportApi.StreamSize> wanted) {
         return contents.streams().stream().filter(wanted).toList();
-    }
-
-    /** Selects the files of the period, unless that is all time. The ID of a document does not contain its time. */
-    Optional<Predicate<ItemId>> selectFiles() {
-        if (period.always()) {
-            return Optional.empty();
-        }
-        Set<UUID> documents = new HashSet<>();
-        for (ExportApi.StreamSize stream : streams(one -> one.kind() == ObservationKind.DOCUMENT)) {
-            List<Observation> page =
-                    read(stream, ExportApi.Versions.SHOWN, Optional.empty()).await();
-            while (!page.isEmpty()) {
-                page.forEach(document -> documents.add(((Item) document).id()));
-                page = read(stream, ExportApi.Versions.SHOWN, Optional.of(page.getLast()))
-                        .await();
-            }
-        }
-        return Optional.of(id -> (id.hasTime() && period.contains(id.time())) || documents.contains(id.item()));
     }
 
     /** Writes a whole file, and returns the number of its records. */

@@ -138,8 +138,10 @@ public final class ExportCommand implements Callable<Integer> {
             lines.add("Photos, videos, attachments and document files are not included. To get them, add --originals"
                     + (isArchive ? "." : " and omit --kind."));
         }
-        if (isArchive && (from != null || to != null || trip != null)) {
-            lines.add("A period or trip does not include edits, hidden items, or undated items such as contacts.");
+        if ((isArchive || fileName.matches("lake-(contact|calendar|document|items).*"))
+                && (from != null || to != null || trip != null)) {
+            lines.add(
+                    "A period or trip does not include edits, hidden items, contacts, or documents that are not attachments.");
         }
         return lines;
     }
