@@ -223,7 +223,7 @@ export const settings: typeof import('./en-settings').settings = {
   exportFirst: 'Erster Tag (optional)',
   exportLast: 'Letzter Tag (optional)',
   exportPeriod: 'Die Einträge und die Zeitleiste dieses Zeitraums, ohne Korrekturen, ausgeblendete Einträge, Kontakte und Dokumente.',
-  periodOriginalsText: 'Die Fotos, Videos, E-Mails und Anhänge dieses Zeitraums. Passwörter darin werden nicht maskiert.',
+  periodOriginalsText: 'Die Fotos, Videos, E-Mails und E-Mail-Anhänge dieses Zeitraums, aber keine undatierten Dateien aus Chats. Passwörter darin werden nicht maskiert.',
   exportUndated: 'Dokumente und Kontakte werden nur ohne Zeitraum exportiert.',
   exportSeries: 'Ein Serientermin ist nur enthalten, wenn die Serie in diesem Zeitraum beginnt.',
   exportUnclipped: 'Der Export umfasst die Reise von der Abfahrt bis zur Rückkehr. Privatzonen gelten dafür nicht.',

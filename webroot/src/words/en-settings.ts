@@ -225,7 +225,7 @@ export const settings = {
   exportFirst: 'First day (optional)',
   exportLast: 'Last day (optional)',
   exportPeriod: 'The records and timeline of this time, without edits, hidden items, contacts and documents.',
-  periodOriginalsText: 'The photos, videos, emails and attachments of this time. Passwords in them are not masked.',
+  periodOriginalsText: 'The photos, videos, emails and email attachments of this time, but no undated files from chats. Passwords in them are not masked.',
   exportUndated: 'Documents and contacts are exported only without a period.',
   exportSeries: 'A recurring appointment is included only if its series begins in this time.',
   exportUnclipped: 'The export covers the trip from departure to return. Privacy zones do not apply to it.',

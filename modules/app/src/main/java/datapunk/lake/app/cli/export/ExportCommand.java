@@ -140,8 +140,8 @@ public final class ExportCommand implements Callable<Integer> {
         }
         if ((isArchive || fileName.matches("lake-(contact|calendar|document|items).*"))
                 && (from != null || to != null || trip != null)) {
-            lines.add(
-                    "A period or trip does not include edits, hidden items, contacts, or documents that are not attachments.");
+            lines.add("A period or trip does not include edits, hidden items, contacts, documents,"
+                    + " or chat files without a date of their own.");
         }
         return lines;
     }
