@@ -60,7 +60,7 @@ class SampleTakeoutTest {
     @Test
     void everyPhotoHasItsOwnPictureThatADecoderReads() throws IOException {
         List<byte[]> pictures = entries.keySet().stream()
-                .filter(name -> name.endsWith(".supplemental-metadata.json"))
+                .filter(name -> name.contains("/Photos from ") && name.endsWith(".supplemental-metadata.json"))
                 .map(name -> entries.get(name.replace(".supplemental-metadata.json", "")))
                 .toList();
         assertTrue(pictures.size() > 100);

@@ -2,6 +2,7 @@ package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.files.BodyFiles;
 import datapunk.lake.sample.everyday.files.BodyPoint;
+import datapunk.lake.sample.everyday.files.DemoFiles;
 import datapunk.lake.sample.everyday.files.Paper;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
@@ -35,6 +36,8 @@ public final class Everyday {
     private final Habit steps;
     private final Habit runningPlan = new RunningPlan();
     private final Habit chatter = new Chatter(phrases);
+    private final Habit otherServices = new OtherServices(phrases);
+    private final List<Thing> demoThings = new ArrayList<>();
     private final Wearable wearable;
     private final Days days = new Days(this::live);
     private final List<Episode> sinceHome = new ArrayList<>();
@@ -94,6 +97,7 @@ public final class Everyday {
         runningPlan.follow(day, random(-number), things::add);
         wearable.follow(day, random(-number - 1));
         chatter.follow(day, random(-number - 2), things::add);
+        otherServices.follow(day, random(-number - 3), demoThings::add);
     }
 
     private static SeededRandom random(long number) {
@@ -121,7 +125,7 @@ public final class Everyday {
         write(files, Optional.empty(), Optional.empty());
     }
 
-    /** The same, perhaps with the pictures of its photos. Tickets and invoices need both those and a printer. */
+    /** The same, perhaps with the pictures of its photos. Tickets, invoices and {@link DemoFiles} need both those and a printer. */
     public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures, Optional<Paper.Printer> printer)
             throws IOException {
         List<Thing> all = end();
@@ -138,6 +142,10 @@ public final class Everyday {
                     pictures.get().put("Takeout/Drive/Travel/" + paper.name(), pdf);
                 }
             }
+            demoThings.removeIf(thing -> thing.second() < first || thing.second() >= end);
+            DemoFiles.writeServices(demoThings, files);
+            DemoFiles.writeAlbums(all, files, pictures.get());
+            DemoFiles.writeGeofences(files);
         }
         ThingFiles.write(all, attachments, files);
         BodyFiles.write(bodyPoints(), files);

@@ -13,6 +13,7 @@ import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
@@ -107,6 +108,9 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(
                 StoreWriteApi.UNDO,
                 undo -> removing(undo.owner(), () -> writer.undo(undo))
+                        // Undoing the sample removes its geofences.
+                        .onSuccess(
+                                _ -> bus.publish(GeofenceApi.CHANGED, new GeofenceApi.GeofencesChanged(undo.owner())))
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,

@@ -36,7 +36,7 @@ final class JsonFiles {
         void write(JsonGenerator json) throws IOException;
     }
 
-    private static DateTimeFormatter utc(String pattern) {
+    static DateTimeFormatter utc(String pattern) {
         return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(ZoneOffset.UTC);
     }
 
@@ -48,7 +48,7 @@ final class JsonFiles {
         return text.toString();
     }
 
-    private static String title(Photo photo) {
+    static String title(Photo photo) {
         return "IMG_" + FILE_TIME.format(Instant.ofEpochSecond(photo.second())) + ".png";
     }
 
@@ -64,7 +64,7 @@ final class JsonFiles {
     }
 
     /** What Google Photos knows of a photo. */
-    static String photo(Photo photo) throws IOException {
+    static String photo(Photo photo, boolean isFavourite) throws IOException {
         return text(json -> {
             json.writeStartObject();
             json.writeStringField("title", title(photo));
@@ -76,6 +76,9 @@ final class JsonFiles {
             json.writeNumberField("longitude", rounded(photo.lon()));
             json.writeNumberField("altitude", Math.round(photo.altitude()));
             json.writeEndObject();
+            if (isFavourite) {
+                json.writeBooleanField("favorited", true);
+            }
             if (!photo.people().isEmpty()) {
                 json.writeArrayFieldStart("people");
                 for (String person : photo.people()) {
@@ -146,6 +149,11 @@ final class JsonFiles {
                 json.writeArrayFieldStart("subtitles");
                 json.writeStartObject();
                 json.writeStringField("name", one.by() + (one.isSong() ? " - Topic" : ""));
+                if (one.isSong()) {
+                    json.writeStringField(
+                            "url",
+                            "https://www.youtube.com/channel/madeup_" + one.by().hashCode());
+                }
                 json.writeEndObject();
                 json.writeEndArray();
                 times(json, one.second(), "YouTube", "YouTube watch history");

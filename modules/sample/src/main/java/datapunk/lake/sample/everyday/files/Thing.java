@@ -83,6 +83,15 @@ public sealed interface Thing {
     /** A film that was watched, or a song that was heard. @param by who made it */
     record Played(long second, String title, String by, boolean isSong) implements Thing {}
 
+    /** A song on Spotify. */
+    record Song(long second, int seconds, String title, String artist, String album) implements Thing {}
+
+    /** A film or an episode on Netflix. */
+    record Film(long second, int seconds, String title) implements Thing {}
+
+    /** A post on X. */
+    record Post(long second, String text) implements Thing {}
+
     /** A question to a search engine. */
     record Search(long second, String words) implements Thing {}
 

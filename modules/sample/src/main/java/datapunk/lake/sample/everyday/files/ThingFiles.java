@@ -51,7 +51,7 @@ public final class ThingFiles {
     /** Writes all things, which are in order of time, with the attachments of mails by their second. */
     public static void write(List<Thing> things, Map<Long, Attachment> attachments, Files files) throws IOException {
         for (Photo photo : only(Photo.class, things)) {
-            files.put(JsonFiles.name(photo), JsonFiles.photo(photo));
+            files.put(JsonFiles.name(photo), JsonFiles.photo(photo, false));
         }
         for (Note note : only(Note.class, things)) {
             files.put(JsonFiles.name(note), JsonFiles.note(note));
@@ -78,7 +78,7 @@ public final class ThingFiles {
         ChatFiles.write(only(Thing.Chat.class, things), files);
     }
 
-    private static <T extends Thing> List<T> only(Class<T> kind, List<Thing> things) {
+    static <T extends Thing> List<T> only(Class<T> kind, List<Thing> things) {
         return things.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }
