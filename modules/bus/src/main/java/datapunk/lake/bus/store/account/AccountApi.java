@@ -41,11 +41,10 @@ public final class AccountApi {
 
     /** Reads the display name. The deadline is short, because a page waits for it when it opens. */
     public static final Call<ReadDisplayName, DisplayName> READ_DISPLAY_NAME =
-            new Call<>("store.display-name.read", Duration.ofSeconds(1));
+            new Call<>("store.displayname.read", Duration.ofSeconds(1));
 
     /** Sets or removes the display name. */
-    public static final Call<SetDisplayName, DisplayName> SET_DISPLAY_NAME =
-            new Call<>("store.display-name.set", SHORT);
+    public static final Call<SetDisplayName, DisplayName> SET_DISPLAY_NAME = new Call<>("store.displayname.set", SHORT);
 
     /** This process has disabled, enabled, reset or deleted an account. Other processes notice within seconds. */
     public static final Topic<Account> CHANGED = new Topic<>("store.account.changed");
