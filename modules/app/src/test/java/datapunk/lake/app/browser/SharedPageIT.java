@@ -64,6 +64,7 @@ class SharedPageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.PHONE)) {
             session.page.navigate(lake.link());
             session.awaitIdle().go("#/trip/2021-05-10").button("Export trip").click();
+            session.byTestId("export-kind").selectOption("points");
             Path file = session.page
                     .waitForDownload(() -> session.byTestId("save-export").click())
                     .path();
