@@ -35,6 +35,7 @@
   div {
     display: grid;
     grid-template-columns: repeat(3, 1fr);
+    align-items: end;
     gap: var(--s8);
   }
 </style>

@@ -2,7 +2,9 @@
   import { untrack } from 'svelte'
   import * as api from '../api/geofences'
   import { errorText } from '../api/http'
-  import { type RingIndex, ringIndexesOf, partsOf } from '../logic/geofences'
+  import PlaceField, { type Chosen } from '../edit/PlaceField.svelte'
+  import { type RingIndex, ringIndexesOf, partsOf, rounded } from '../logic/geofences'
+  import { places } from '../state/places.svelte'
   import { w } from '../words'
   import CircleFields from './CircleFields.svelte'
   import { type Draft, RADIUS } from './draft.svelte'
@@ -21,6 +23,10 @@
   const s = w.geofences.form
   let problem = $state('')
   let busy = $state(false)
+  let search = $state('')
+  let place = $state.raw<Chosen | undefined>()
+  let isSearching = $state(false)
+  let suggestedName = ''
 
   const parts = $derived(draft.shape ? partsOf(draft.shape) : [])
   const rings = $derived(draft.shape ? ringIndexesOf(draft.shape) : [])
@@ -32,6 +38,15 @@
   function takeCircle(circle: api.Circle) {
     draft.replace(circle)
     onreveal(partsOf(circle).flat())
+  }
+
+  /** Shows the place, and centres a circle on it. A name that the user has typed stays. */
+  function choosePlace(chosen: Chosen | undefined) {
+    place = chosen
+    if (!chosen) return
+    if (!draft.name || draft.name === suggestedName) draft.name = suggestedName = chosen.name
+    if (draft.kind === 'polygon') return onreveal([[chosen.at]])
+    takeCircle({ shape: 'circle', lon: rounded(chosen.at[0], 6), lat: rounded(chosen.at[1], 6), radius: draft.shape?.shape === 'circle' ? draft.shape.radius : RADIUS.usual })
   }
 
   function selectRing(at: RingIndex | undefined) {
@@ -63,6 +78,9 @@
 <h1>{draft.original ? s.editTitle : w.geofences.add[draft.kind]}</h1>
 <form onsubmit={save} aria-busy={busy} data-tools={draft.tools} data-testid="geofence-form">
   <p class="dim" role="status">{hint}</p>
+  {#if places.all?.length}
+    <PlaceField label={s.place} placeholder={s.findPlace} help={s.placeHelp} bind:text={search} bind:value={() => place, choosePlace} active={isSearching} onfocus={() => (isSearching = true)} testid="geofence-place" />
+  {/if}
   <label><span class="small dim">{s.name}</span><input class="input" bind:value={draft.name} maxlength="100" required {@attach focusName} /></label>
   {#if draft.kind === 'circle'}
     <CircleFields circle={draft.shape?.shape === 'circle' ? draft.shape : undefined} limits={RADIUS} onchange={takeCircle} />

@@ -9,16 +9,18 @@
   import GeofenceList from '../geofences/GeofenceList.svelte'
   import { type LonLat, viewOf } from '../logic/geo'
   import { anchorOf, extentOf, geofenceAt, partsOf, rounded, shapeKey, wrapped } from '../logic/geofences'
-  import { lonLat } from '../logic/live'
   import type { View } from '../logic/url'
   import Loading from '../map/Loading.svelte'
   import MapView from '../map/MapView.svelte'
   import { AREA, type Disc, EMPTY_SCENE, type LakeMap, ownDot, type Scene } from '../map/scene'
+  import ZoomButtons from '../map/ZoomButtons.svelte'
   import Sheet from '../parts/Sheet.svelte'
+  import { placeDiscs } from '../places/discs'
   import StreetsOffer from '../places/StreetsOffer.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
+  import { places } from '../state/places.svelte'
   import { Polled } from '../state/polled.svelte'
   import { router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -29,6 +31,8 @@
   /** With more geofences than this, their names only appear at street level. */
   const FEW = 100
   const [TOWN_ZOOM, STREET_ZOOM] = [13, 16]
+  /** Below this zoom, a pixel covers too much ground for drawing. */
+  const DRAWING_ZOOM = 11
   const list = new Polled(api.list, 5000)
   let draft = $state.raw<Draft | undefined>()
   let pointed = $state.raw<api.Geofence | undefined>()
@@ -48,6 +52,7 @@
   const selected = $derived(all.find((g) => g.id === id))
 
   $effect(() => list.poll())
+  $effect(() => void places.load())
   $effect(() => (draft && mapLibre ? draft.attach(mapLibre) : undefined))
   $effect(() => {
     void id
@@ -73,15 +78,30 @@
   const marked = $derived(draft ? draft.shape : (drawn.find((g) => g.id === id) ?? pointed))
   const marks = $derived({ rings: pointed ? [{ at: anchorOf(pointed), radius: 8 }] : [], lines: marked ? partsOf(marked).flat() : [] })
   const tiles = { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } as const
-  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, areas, discs, marks, tiles, names: true })
+  const landmarks = $derived(draft ? placeDiscs(places.all ?? []) : [])
+  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, areas, discs: [...discs, ...landmarks], marks, tiles, names: true })
   const dots = $derived([...devices.located.filter((d) => !d.own), ...ownDot(devices.here)])
 
   const padding = $derived({ top: 60, right: 60, bottom: width <= 700 ? Math.round(height * 0.56) + 40 : 60, left: 60 })
+  /** The Map's last view if that is close enough for drawing, or else the user's home or current position. */
+  const familiar = $derived.by((): View | undefined => {
+    const last = router.lastMap.view
+    if (last && last.zoom >= DRAWING_ZOOM) return last
+    const home = places.all?.find((place) => place.id === lake.life?.homes.at(-1)?.place) ?? devices.here
+    const bounds = home && extentOf([[home.lon, home.lat]])
+    return bounds && viewOf(bounds, mapWidth || width, height, padding, TOWN_ZOOM)
+  })
   const start = $derived.by((): View => {
+    if (!drawn.length && familiar) return familiar
     const corners = (selected ? [selected] : drawn).flatMap(({ bbox: b }): LonLat[] => [[b[0], b[1]], [b[2], b[3]]])
-    const bounds = extentOf(corners.length || !devices.here ? corners : [lonLat(devices.here)]) ?? lake.summary?.bounds
+    const bounds = extentOf(corners) ?? lake.summary?.bounds
     return bounds ? viewOf(bounds, mapWidth || width, height, padding, selected ? STREET_ZOOM : TOWN_ZOOM) : { lon: 10, lat: 30, zoom: 1 }
   })
+
+  function startDraft(kind: Draft['kind']) {
+    draft = new Draft(kind)
+    if (familiar && (view ?? start).zoom < DRAWING_ZOOM) map?.show(familiar)
+  }
 
   function reveal(rings: api.Ring[]) {
     const bounds = extentOf(rings.flat())
@@ -128,7 +148,7 @@
       {:else if selected}
         <GeofenceDetails geofence={selected} onedit={() => (draft = new Draft(selected.shape, selected))} ondelete={() => remove(selected)} />
       {:else if list.latest && !id}
-        <GeofenceList {all} bind:search ondraw={(kind) => (draft = new Draft(kind))} onimported={showStored} onpoint={(g) => (pointed = g)} />
+        <GeofenceList {all} bind:search ondraw={startDraft} onimported={showStored} onpoint={(g) => (pointed = g)} />
       {:else}
         <p class="above">{#if id}<a class="link" href="#/geofences">{s.all}</a>{/if}</p>
         <h1>{list.latest ? s.unknown : w.pages.geofences}</h1>
@@ -141,6 +161,7 @@
       <MapView {scene} {start} {dots} subject={draft ? undefined : (id ?? '')} bind:map label={s.map} events={{
         idle: (is) => (idle = is), moved: (v) => (view = v), picked: pick, upgraded: (library) => (mapLibre = library), simple: () => (canDraw = false),
       }} />
+      <ZoomButtons {map} />
       {#if width > 700}
         {@const { lon, lat, zoom } = view ?? start}
         <div class="offer"><StreetsOffer at={[lon, lat]} {zoom} /></div>

@@ -3,9 +3,7 @@
   import Image from '@lucide/svelte/icons/image'
   import LocateFixed from '@lucide/svelte/icons/locate-fixed'
   import MapPin from '@lucide/svelte/icons/map-pin'
-  import Minus from '@lucide/svelte/icons/minus'
   import BedDouble from '@lucide/svelte/icons/bed-double'
-  import Plus from '@lucide/svelte/icons/plus'
   import Route from '@lucide/svelte/icons/route'
   import Waypoints from '@lucide/svelte/icons/waypoints'
   import { untrack } from 'svelte'
@@ -20,6 +18,7 @@
   import MapView from '../map/MapView.svelte'
   import { MARKER_ROOM } from '../map/markers'
   import { EMPTY_SCENE, type LakeMap, ownDot, type Scene, type Tiles } from '../map/scene'
+  import ZoomButtons from '../map/ZoomButtons.svelte'
   import SpotCard from '../places/SpotCard.svelte'
   import StreetsOffer from '../places/StreetsOffer.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
@@ -123,10 +122,7 @@
       <a class="chip" href="#/family">{w.pages.family}</a>
       {#if here}<button class="chip action" aria-haspopup="dialog" onclick={() => (shareDialog.subject = { live: true })}>{w.sharing.share.live}</button>{/if}
     </div>
-    <div class="zoom card">
-      <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
-      <button class="button plain icon tool" aria-label={w.map.farther} onclick={() => map?.zoomBy(-1)}><Minus size={20} strokeWidth={1.75} /></button>
-    </div>
+    {#if !isPhone}<ZoomButtons {map} />{/if}
     <div class="bottom">
       {#if show === 'days'}
         <section class="card scale">
@@ -206,13 +202,6 @@
     color: var(--text);
   }
 
-  .zoom {
-    position: absolute;
-    top: var(--s16);
-    inset-inline-end: var(--s24);
-    display: grid;
-  }
-
   .bottom {
     position: absolute;
     bottom: var(--s16);
@@ -286,8 +275,7 @@
       order: -1;
     }
 
-    .chip :global(svg),
-    .zoom {
+    .chip :global(svg) {
       display: none;
     }
 

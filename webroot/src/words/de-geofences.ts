@@ -38,6 +38,9 @@ export const geofences: typeof en = {
   form: {
     editTitle: 'Geofence bearbeiten',
     name: 'Name',
+    place: 'Von einem Ort ausgehen',
+    findPlace: 'Deine Orte durchsuchen',
+    placeHelp: 'Wähle einen Ort aus deiner Zeitachse oder gib Koordinaten ein.',
     lat: 'Breitengrad',
     lon: 'Längengrad',
     radius: 'Radius in Metern',

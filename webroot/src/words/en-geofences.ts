@@ -37,6 +37,9 @@ export const geofences = {
   form: {
     editTitle: 'Edit geofence',
     name: 'Name',
+    place: 'Start from a place',
+    findPlace: 'Search your places',
+    placeHelp: 'Choose a place from your timeline, or type coordinates.',
     lat: 'Latitude',
     lon: 'Longitude',
     radius: 'Radius in metres',
