@@ -27,6 +27,13 @@ public record EditClient(LakeClient lake) {
                 .toList();
     }
 
+    /** Lists all albums, the empty ones last. */
+    public List<JsonObject> listAlbums() {
+        JsonObject found = lake.send("GET", "/api/photos/albums", null);
+        return objects(found.getJsonArray("albums").addAll(found.getJsonArray("emptyAlbums")))
+                .toList();
+    }
+
     /** Lists the Netflix profiles, and which of their plays are shown. */
     public JsonObject listProfiles() {
         return lake.send("GET", "/api/viewing-profiles", null);

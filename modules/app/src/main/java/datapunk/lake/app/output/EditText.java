@@ -19,6 +19,8 @@ public final class EditText {
             "person",
             "other",
             "photo",
+            "album",
+            "photos",
             "local_time",
             "at",
             "start",
@@ -67,6 +69,7 @@ public final class EditText {
 
     private static String field(String name, Object value) {
         return switch (value) {
+            case JsonArray photos when name.equals("photos") -> TextFormat.number(photos.size(), "photo");
             case JsonArray points ->
                 TextFormat.number(points.size(), "point") + " from "
                         + points.getJsonObject(0).getString("time");

@@ -53,8 +53,12 @@ abstract class PhotoTestCase {
                             ? bytes
                             : files[i + 1].toString().getBytes(UTF_8));
         }
-        return lake.load(
+        return importArchive(
                 Files.write(Files.createTempFile(folder, "photos", ".zip"), MediaLake.zip(ZipEntry.STORED, entries)));
+    }
+
+    JsonObject importArchive(Path zip) throws IOException {
+        return lake.load(zip);
     }
 
     static byte[] camera(String time) throws IOException {

@@ -170,6 +170,24 @@ public sealed interface Correction {
     /** A photo was taken at another position. */
     record MovePhoto(String photo, int lon, int lat) implements PhotoEdit {}
 
+    /** A change of albums or favourites, imported ones included. */
+    sealed interface AlbumEdit extends Correction {
+        /** The ID of the album, which is its folder if it was imported. */
+        String album();
+    }
+
+    /** Adds photos to an album or the favourites, or removes them. They are identified as in {@link PhotoEdit}. */
+    record FilePhotos(String album, List<String> photos, boolean isIncluded) implements AlbumEdit {
+        /** Stands for the favourites in place of an album's ID. */
+        public static final String FAVOURITES = "";
+    }
+
+    /** Creates or renames an album. */
+    record NameAlbum(String album, String name, boolean isNew) implements AlbumEdit {}
+
+    /** Deletes an album, but not its photos. */
+    record DeleteAlbum(String album) implements AlbumEdit {}
+
     /** A correction of homes or trips. It changes no stay or move. */
     sealed interface LifeEdit extends Correction {
         /** The days that it is about. */

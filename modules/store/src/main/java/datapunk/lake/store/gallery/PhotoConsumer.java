@@ -8,7 +8,9 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AlbumEdit;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.correction.Correction.FilePhotos;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
@@ -103,7 +105,10 @@ public final class PhotoConsumer implements ChangeConsumer {
             throws SQLException {
         followPhotoEdits(connection, shard, corrections, shown);
         for (Correction correction : corrections) {
-            if (correction instanceof Delete(long start, long end)) {
+            if (correction instanceof AlbumEdit edit && !(edit instanceof FilePhotos)) {
+                Locks.consumer(connection, shard, NAME);
+                update(connection, shard, shown, (_, table) -> table.markAlbumChanged(edit.album()));
+            } else if (correction instanceof Delete(long start, long end)) {
                 place(connection, shard, shown, List.of(new Period(start, end)));
                 advance(connection, shard, shown);
                 // A position from a sidecar without a time is not among the changed items.
@@ -120,8 +125,12 @@ public final class PhotoConsumer implements ChangeConsumer {
     private static void followPhotoEdits(
             Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown) throws SQLException {
         List<UUID> items = corrections.stream()
-                .flatMap(one ->
-                        one instanceof Correction.PhotoEdit edit ? ItemId.parse(edit.photo()).stream() : Stream.of())
+                .flatMap(one -> switch (one) {
+                    case Correction.PhotoEdit edit -> Stream.of(edit.photo());
+                    case FilePhotos filed -> filed.photos().stream();
+                    default -> Stream.<String>empty();
+                })
+                .flatMap(photo -> ItemId.parse(photo).stream())
                 .map(ItemId::item)
                 .toList();
         if (!items.isEmpty()) {

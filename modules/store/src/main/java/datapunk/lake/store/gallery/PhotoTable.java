@@ -62,6 +62,12 @@ final class PhotoTable {
         database.own("days").forEach(row -> markChanged(id(row)));
     }
 
+    /** Marks one album as changed, even if it has no photos. */
+    void markAlbumChanged(String album) {
+        changes++;
+        database.own("album_days", album).forEach(row -> markChanged(id(row)));
+    }
+
     /** The ID in the first two columns of a row. */
     static ItemId id(Row row) {
         return new ItemId(row.getLong(0), row.getUUID(1));
@@ -72,11 +78,12 @@ final class PhotoTable {
         List<Photo> photos = all.stream().filter(Photo::isShown).toList();
         List<Placement> placements =
                 Placement.of(database, photos.stream().map(Photo::capture).toList());
+        var edits = new FilingEdits(database, photos);
         var rows = new CopyWriter(database.connection(), "copy photo from stdin (format binary)");
         for (int i = 0; i < photos.size(); i++) {
             write(rows.row(27).int4(database.shard()), photos.get(i));
             write(rows, placements.get(i));
-            Photo.Filing filing = photos.get(i).filing();
+            Photo.Filing filing = edits.apply(photos.get(i));
             rows.bool(photos.get(i).file().filter(MediaFile::isRotated).isPresent())
                     .bool(filing.isFavourite())
                     .texts(filing.folders().toArray(String[]::new));

@@ -180,6 +180,7 @@ final class CorrectionRows {
                     LinkPerson _,
                     SetNote _,
                     LifeEdit _,
+                    Correction.AlbumEdit _,
                     Correction.PhotoEdit _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());

@@ -136,6 +136,7 @@ public final class TimelineConsumer implements ChangeConsumer {
                 .allMatch(one -> one instanceof Correction.SetNote
                         || one instanceof ChoosePlays
                         || one instanceof LinkPerson
+                        || one instanceof Correction.AlbumEdit
                         || one instanceof Correction.PhotoEdit)) {
             new StoredLife(connection, shard, shown).follow(corrections);
         }

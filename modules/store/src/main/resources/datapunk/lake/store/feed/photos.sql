@@ -1,10 +1,7 @@
 -- Photos in the form of items, each with the texts of all its files and sidecars. Inserted: the query of their rows.
 -- The stream is that of its first item, and null if that is gone. The labels are its albums, keywords and other names.
 with albums as materialized (
-    select jsonb_object_agg(i.attributes ->> 'folder', i.title order by i.t, i.title) as titles
-    from stream s
-    join item i on i.shard_key = $1 and i.stream = s.id
-    where s.shard_key = $1 and s.kind = 'memory' and s.feed = 'google.photos' and i.attributes ->> 'folder' is not null
+    select jsonb_object_agg(folder, title) as titles from photo_albums($1)
 )
 select p.n, p.utc_day as day, x.stream, photo_time(p.stored) as t, null::timestamptz as t_start, p.id,
        null::timestamptz as t_end,
@@ -35,7 +32,7 @@ cross join lateral (
            array(select distinct unnest(people) from parts order by 1) as people,
            array(select distinct unnest(links) from parts order by 1) as links,
            (select string_agg(distinct label, ', ' order by label)
-            from (select coalesce(titles ->> folder, folder) from albums, unnest(p.folders) folder
+            from (select nullif(coalesce(titles ->> folder, folder), '') from albums, unnest(p.folders) folder
                   union all
                   select unnest(array[attributes ->> 'keywords', case when feed <> 'xmp' then nullif(title, p.title) end])
                   from parts) l(label)) as labels

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
             SetModeCommand.class,
             ProfilesCommand.class,
             PhotoEditCommand.class,
+            AlbumCommand.class,
             PlaceNameCommand.class,
             HomeCommand.class,
             TripCommand.class,
@@ -47,6 +48,20 @@ public final class EditCommand implements Runnable {
     @Override
     public void run() {
         list(shared);
+    }
+
+    @Command(name = "favourite", description = "Mark photos as favourites.")
+    void markFavourites(
+            @Mixin GlobalOptions options,
+            @Option(names = "--remove", description = "Remove them from the favourites instead.") boolean remove,
+            @Parameters(paramLabel = "ID", arity = "1..*", description = AlbumCommand.PHOTOS) List<String> photos) {
+        try (var lake = options.requireRunning()) {
+            var edit = JsonObject.of("kind", remove ? "unmark-favourite" : "mark-favourite", "photos", photos);
+            report(
+                    options,
+                    new EditClient(lake).add(edit),
+                    remove ? "Removed from favourites." : "Added to favourites.");
+        }
     }
 
     @Command(name = "list", description = "List all corrections, newest first.")

@@ -21,6 +21,7 @@ import static datapunk.lake.bus.store.correction.CorrectionFields.within;
 
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
+import datapunk.lake.model.correction.Correction.AlbumEdit;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
@@ -102,6 +103,7 @@ public final class CorrectionJson {
                 kind("set-note").mergeIn(of(subject)).put("text", text);
             case AddMove move -> of(move);
             case PhotoEdit edit -> of(edit);
+            case AlbumEdit edit -> AlbumEditJson.write(edit);
             case LifeEdit edit -> LifeEditJson.write(edit);
             case ExcludePoints(List<Point> points) ->
                 kind("exclude-points")
@@ -243,15 +245,20 @@ public final class CorrectionJson {
                 new MovePhoto(CorrectionFields.photo(json), degrees(json, "lon", 180), degrees(json, "lat", 90));
             case "add-move" -> addMove(json);
             case "exclude-points" -> new ExcludePoints(points(json));
-            default -> LifeEditJson.read(json).orElseThrow(CorrectionJson::refuseKind);
+            default -> readOther(json);
         };
+    }
+
+    private static Correction readOther(JsonObject json) {
+        return AlbumEditJson.read(json).or(() -> LifeEditJson.read(json)).orElseThrow(CorrectionJson::refuseKind);
     }
 
     private static RuntimeException refuseKind() {
         return malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
                 + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
                 + " retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home,"
-                + " name-trip, add-trip, merge-trips, dismiss-trip, prefer-payload or delete.");
+                + " name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album,"
+                + " rename-album, delete-album, add-to-album, remove-from-album, prefer-payload or delete.");
     }
 
     private static DisableMode disableMode(JsonObject json) {

@@ -56,7 +56,7 @@ public final class GalleryQuestions {
         }
     }
 
-    /** The albums of Google Photos that have such photos. */
+    /** The albums that have such photos, and the user's other albums. */
     public record Albums(Owner owner, PhotoFilter filter) implements Filtered {
         @Override
         public String words() {

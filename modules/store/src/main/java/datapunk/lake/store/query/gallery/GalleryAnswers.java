@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Encodes the results of the queries about photos. */
 public final class GalleryAnswers {
@@ -71,11 +73,20 @@ public final class GalleryAnswers {
 
     /** The albums, each with one of its photos. */
     public static Answer albums(LakeSnapshot snapshot, GalleryQuestions.Albums question) {
-        List<Row> rows = new GalleryScan(snapshot, question.filter()).albums();
+        Map<Boolean, List<Row>> isEmpty = new GalleryScan(snapshot, question.filter())
+                .albums().stream().collect(Collectors.partitioningBy(row -> row.getUUID(GalleryScan.ID) == null));
         ZoneId viewer = ZoneId.of(question.filter().zone());
         return JsonAnswer.of(snapshot, out -> {
+            out.writeArrayFieldStart("emptyAlbums");
+            for (Row row : isEmpty.getOrDefault(true, List.of())) {
+                out.writeStartObject();
+                out.writeStringField("id", row.getString(GalleryScan.MORE));
+                out.writeStringField("title", row.getString(GalleryScan.MORE + 1));
+                out.writeEndObject();
+            }
+            out.writeEndArray();
             out.writeArrayFieldStart("albums");
-            for (Row row : rows) {
+            for (Row row : isEmpty.getOrDefault(false, List.of())) {
                 out.writeStartObject();
                 out.writeStringField("id", row.getString(GalleryScan.MORE));
                 out.writeStringField("title", row.getString(GalleryScan.MORE + 1));

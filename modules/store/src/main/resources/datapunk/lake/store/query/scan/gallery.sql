@@ -1,7 +1,7 @@
 -- The photos that pass a filter. Every statement about the gallery starts with this one.
 -- $2, $3: local days; $4, $5: the stored times that these can have; $6, $7: when the viewer's offset changes, and to what;
 -- $8 to $11: south, north, west and width of a box; $12 to $15: a place's cell, longitude, latitude and radius in longitude;
--- $16: the folder of an album; $17: only favourites.
+-- $16: the ID of an album; $17: only favourites.
 with media as not materialized (
     select *
     from (select p.*, v.viewer_day, coalesce(p.day, v.viewer_day) as local_day
@@ -9,7 +9,8 @@ with media as not materialized (
           cross join lateral (
               select floor((p.t + ($7::bigint[])[width_bucket(p.t, $6::bigint[]) + 1])::float8 / 86400000)::int as viewer_day) v
           where p.shard_key = $1 and p.stored between $4 and $5
-            and ($16::text is null or $16 = any (p.folders)) and (not $17::boolean or p.favourite)
+            and ($16::text is null or $16 = any (p.folders) and not exists (select from photo_albums($1) where folder = $16 and title = ''))
+            and (not $17::boolean or p.favourite)
             and ($8::int is null
                  or p.lat between $8 and $9 and (p.lon - $10::bigint + 3600000000) % 3600000000 <= $11::bigint)
             and ($12::bigint is null
@@ -20,9 +21,5 @@ with media as not materialized (
 ), shown as not materialized (
     select * from media where type not like 'audio/%'
 ), album as (
-    select distinct on (1) i.attributes ->> 'folder' as folder, i.title
-    from stream s
-    join item i on i.shard_key = $1 and i.stream = s.id
-    where s.shard_key = $1 and s.kind = 'memory' and s.feed = 'google.photos' and i.attributes ->> 'folder' is not null
-    order by 1, i.t desc, i.title desc
+    select * from photo_albums($1) where title <> ''
 )

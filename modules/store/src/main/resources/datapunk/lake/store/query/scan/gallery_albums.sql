@@ -1,4 +1,5 @@
 -- The albums, the latest first: the newest photo with a file, and then the folder, title, size, first and last day.
+-- The user's own albums are listed even without photos, and then have no size.
 , counted as (
     select f.folder, count(*) as size,
            min(p.local_day) filter (where p.stored < 9223372036854775807) as first_day,
@@ -10,9 +11,10 @@
     group by 1
 )
 select %1$s, a.folder, a.title, c.size, c.first_day, c.last_day
-from counted c
-join album a using (folder)
-cross join lateral (
+from album a
+left join counted c using (folder)
+left join lateral (
     select * from shown p where p.stored = c.newest and c.folder = any (p.folders) order by p.file_id is null, p.id limit 1
-) p
+) p on true
+where c.size is not null or a.is_own
 order by c.last_day desc nulls last, a.title, a.folder
