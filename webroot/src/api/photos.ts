@@ -5,7 +5,9 @@ import type { Entry } from './types'
 
 /** A photo or video. An entry of the kind `media` is shown as one too, and may lack a title. */
 export type Photo = Omit<Schemas['Photo'], 'title'> & Pick<Entry, 'title'>
-export type Album = ResponseOf<'/api/photos/albums'>['albums'][number]
+type Albums = ResponseOf<'/api/photos/albums'>
+/** An empty album has only an ID and a title. */
+export type Album = Albums['emptyAlbums'][number] & Partial<Albums['albums'][number]>
 export type MediaDetails = ResponseOf<'/api/media/{id}/details'>
 export type Conversion = ResponseOf<'/api/media/{id}/converted'>
 export type PhotoDays = ResponseOf<'/api/photos/days'>
@@ -44,7 +46,7 @@ export const photoDays = (filter: PhotoFilter, signal?: AbortSignal) => get<Phot
 export const photoSample = (filter: PhotoFilter, limit: number, signal?: AbortSignal) => get<ResponseOf<'/api/photos/sample'>>('/sample', { ...filter, limit }, signal)
 export const photoClusters = async (filter: PhotoFilter, zoom: number, signal?: AbortSignal): Promise<PhotoCluster[]> =>
   (await get<ResponseOf<'/api/photos/clusters'>>('/clusters', { ...filter, zoom }, signal)).clusters
-export const photoAlbums = async (signal?: AbortSignal): Promise<Album[]> => (await get<ResponseOf<'/api/photos/albums'>>('/albums', {}, signal)).albums
+export const photoAlbums = (signal?: AbortSignal): Promise<Album[]> => get<Albums>('/albums', {}, signal).then(({ albums, emptyAlbums }) => [...emptyAlbums, ...albums])
 /** The photo that an entry, a search result or a file belongs to. */
 export const photoOf = (id: string, signal?: AbortSignal) => get<Photo>(`/${encodeURIComponent(id)}`, {}, signal)
 

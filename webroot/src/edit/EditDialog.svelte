@@ -14,7 +14,7 @@
     onclose: () => void
     children: Snippet
   }
-  /** A form that saves corrections of homes or trips. */
+  /** A form that saves corrections of homes, trips or albums. */
   let { title, hint, corrections, done, onclose, children }: Props = $props()
   const id = $props.id()
   let dialog: HTMLDialogElement

@@ -74,6 +74,13 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
       return { text: w.photos.retimed(clock(`${String(c['local_time'])}Z`, 'UTC')), days: { from: day, to: day } }
     }
     case 'move-photo': return { text: w.photos.moved, place }
+    case 'mark-favourite':
+    case 'unmark-favourite':
+    case 'add-to-album':
+    case 'remove-from-album': return { text: w.photos.filed[c.kind](c.photos?.length ?? 0) }
+    case 'create-album':
+    case 'rename-album':
+    case 'delete-album': return { text: w.photos.albumEdits[c.kind], quote: c.name ?? '' }
     case 'exclude-points': {
       const points = c['points'] as { time: string }[]
       return { text: w.edit.listed.excluded(points.length), days: on(points[0]?.time, points.at(-1)?.time) }

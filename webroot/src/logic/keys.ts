@@ -24,7 +24,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
       keys: [on('← →', k.day), on('↑ ↓', k.year), on('Home End', k.ends), on('Enter', k.open), on('Shift →', k.period), on('Esc', k.endPeriod)],
     },
     { where: w.pages.search, keys: [on('↑ ↓', w.search.selectKey), on('Enter', w.search.openKey)] },
-    { where: w.pages.photos, keys: [on('x', w.photos.select), on('i', w.photos.info), on('l', w.photos.playMotion)] },
+    { where: w.pages.photos, keys: [on('x', w.photos.select), on('.', w.photos.mark), on('i', w.photos.info), on('l', w.photos.playMotion)] },
     { where: w.pages.chats, keys: [on('Home', w.chats.toFirst), on('End', w.chats.toLast), on('Esc', w.chats.back)] },
     { where: w.pages.documents, keys: [on('← →', w.documents.turnPage), on('+ −', k.zoom), on('Esc', w.close)] },
     { where: k.onDay, keys: [on('← →', k.otherDay)] },

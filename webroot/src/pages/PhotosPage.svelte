@@ -5,6 +5,8 @@
   import { photoAlbums, photoDays, type PhotoFilter } from '../api/photos'
   import { dayOf, dayRange } from '../words/format'
   import { galleryHref } from '../logic/photos'
+  import AlbumActions from '../photos/AlbumActions.svelte'
+  import AlbumDialog from '../photos/AlbumDialog.svelte'
   import Albums from '../photos/Albums.svelte'
   import Grid from '../photos/Grid.svelte'
   import { Gallery } from '../photos/lists.svelte'
@@ -46,6 +48,8 @@
   $effect(() => void (filter.place && places.load()))
 
   const albums = new Loaded(() => (view === 'albums' || filter.album ? 'albums' : undefined), (_, signal) => photoAlbums(signal))
+  const album = $derived(albums.value?.find(({ id }) => id === filter.album))
+  let isCreating = $state(false)
   const selection = new PhotoSelection()
   $effect(() => {
     void [key, view]
@@ -62,7 +66,7 @@
   const chips = $derived([
     ...(filter.from && filter.to ? [{ name: dayRange(dayOf(filter.from), dayOf(filter.to) - 1), without: { from: undefined } }] : []),
     ...(filter.place ? [{ name: places.all?.find(({ id }) => id === filter.place)?.name ?? w.pages.place, without: { place: undefined } }] : []),
-    ...(filter.album ? [{ name: albums.value?.find(({ id }) => id === filter.album)?.title ?? w.photos.album, without: { album: undefined } }] : []),
+    ...(filter.album ? [{ name: album?.title ?? w.photos.album, without: { album: undefined } }] : []),
     ...(filter.bbox ? [{ name: w.photos.area, without: { bbox: undefined } }] : []),
   ])
   const remember = (at: string | undefined) => router.route.page === 'photos' && !router.route.photo && router.update({ options: { ...options, at: at ?? '' } })
@@ -74,6 +78,8 @@
       <h1 class:visually-hidden={selection.isActive}>{w.pages.photos}</h1>
       {#if selection.isActive}
         <SelectionBar {selection} />
+      {:else if view === 'albums'}
+        <button class="button select" onclick={() => (isCreating = true)}>{w.photos.newAlbum}</button>
       {:else if gallery?.total}
         <p class="dim num" data-testid="photo-total">{w.photos.count(gallery.total)}</p>
         <button class="button select" onclick={() => (selection.isActive = true)} data-testid="start-selection">{w.photos.select}</button>
@@ -84,14 +90,16 @@
         {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
       </nav>
       {#each chips as { name, without }, i (i)}
-        <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}>{name}<X size={16} strokeWidth={1.75} aria-hidden="true" /></a>
+        <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}><bdi>{name}</bdi><X size={16} strokeWidth={1.75} aria-hidden="true" /></a>
       {/each}
+      {#if album}<AlbumActions {album} {selection} />{/if}
     </div>
+    {#if isCreating}<AlbumDialog photos={[]} onclose={() => (isCreating = false)} />{/if}
     <MediaNotice />
     {#if problem}
       <p class="lead" role="alert">{problem}</p>
     {:else if gallery && !gallery.total}
-      <p class="lead dim" data-testid="no-photos">{chips.length ? w.photos.noneHere : filter.favourite ? w.photos.noFavourites : imports.running.length ? w.photos.importing : w.photos.none}</p>
+      <p class="lead dim" data-testid="no-photos">{album && !album.count ? w.photos.emptyAlbum : chips.length ? w.photos.noneHere : filter.favourite ? w.photos.noFavourites : imports.running.length ? w.photos.importing : w.photos.none}</p>
       <p class="actions">{#if chips.length || filter.favourite}<a class="button" href="#/photos">{w.photos.showAll}</a>{:else}<a class="button primary" href="#/add">{w.photos.add}</a>{/if}</p>
     {/if}
   </div>
@@ -145,6 +153,16 @@
   .filters {
     flex-wrap: wrap;
     align-items: center;
+  }
+
+  .filters > a {
+    max-width: 100%;
+  }
+
+  bdi {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
 
   .view {

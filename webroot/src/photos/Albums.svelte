@@ -10,10 +10,10 @@
 </script>
 
 <ul data-testid="albums">
-  {#each albums as { id, title, count, firstDay, lastDay, cover } (id)}
+  {#each albums as { id, title, count = 0, firstDay, lastDay, cover } (id)}
     <li>
       <a href={galleryHref({ album: id })}>
-        <div aria-hidden="true"><Thumbnail photo={cover} /></div>
+        <div aria-hidden="true">{#if cover}<Thumbnail photo={cover} />{/if}</div>
         <b dir="auto">{title}</b>
         <span class="small dim num">{w.photos.count(count)}{firstDay && lastDay ? `, ${dayRange(dayOf(firstDay), dayOf(lastDay))}` : ''}</span>
       </a>
@@ -38,6 +38,8 @@
 
   div {
     margin-bottom: var(--s8);
+    border-radius: 4px;
+    background: var(--press);
     aspect-ratio: 4 / 3;
   }
 </style>

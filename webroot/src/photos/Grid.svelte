@@ -6,6 +6,7 @@
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
+  import { isFavouriteKey, toggleFavourites } from './filing'
   import type { Gallery } from './lists.svelte'
   import Scrubber from './Scrubber.svelte'
   import type { PhotoSelection } from './selection.svelte'
@@ -51,6 +52,11 @@
     if (index === undefined) return
     const timer = setTimeout(() => list.load(index).catch((e: unknown) => lake.report(e, () => void list.load(index))), LOAD_DELAY)
     return () => clearTimeout(timer)
+  })
+
+  $effect(() => {
+    void lake.dataVersion
+    gallery.refreshFavourites(first, end).catch((e: unknown) => lake.report(e))
   })
 
   $effect(() => {
@@ -101,6 +107,8 @@
   const isSelected = ({ first: from, count }: Section): boolean => selection.has(gallery.at(from)) && Array.from({ length: count }).every((_, i) => selection.has(gallery.at(from + i)))
 
   function onkeydown(e: KeyboardEvent, index: number) {
+    const photo = gallery.at(index)
+    if (isFavouriteKey(e) && photo && !selection.photos.length) return void toggleFavourites([photo])
     if (e.key.toLowerCase() === 'x' && !e.ctrlKey && !e.metaKey) return selection.toggle(gallery, index, e.shiftKey)
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, ArrowUp: neighbour(layout, index, -1), ArrowDown: neighbour(layout, index, 1), Home: 0, End: gallery.total - 1 }[e.key]
     if (to === undefined || to < 0 || to >= gallery.total || e.altKey || e.metaKey) return

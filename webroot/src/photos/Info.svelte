@@ -9,11 +9,12 @@
   interface Props {
     photo: Photo
     details: MediaDetails | undefined
+    onfile: () => void
     oncorrect: () => void
     onclose: () => void
   }
   /** All that is known about the photo in the viewer. */
-  let { photo, details, oncorrect, onclose }: Props = $props()
+  let { photo, details, onfile, oncorrect, onclose }: Props = $props()
 
   const all = new Loaded(() => (photo.albums ? 'albums' : undefined), (_, signal) => photoAlbums(signal))
   const albums = $derived(all.value?.filter(({ id }) => photo.albums?.includes(id)) ?? [])
@@ -45,7 +46,10 @@
       {#each albums as { id, title } (id)}<dd><a class="link" href={galleryHref({ album: id })}><bdi>{title}</bdi></a></dd>{/each}
     {/if}
   </dl>
-  <button class="button" onclick={oncorrect}>{w.photos.correct}</button>
+  <div class="actions">
+    <button class="button" onclick={onfile}>{w.photos.addToAlbum}</button>
+    <button class="button" onclick={oncorrect}>{w.photos.correct}</button>
+  </div>
 </section>
 
 <style>

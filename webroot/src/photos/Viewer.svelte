@@ -3,6 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
   import CirclePlay from '@lucide/svelte/icons/circle-play'
   import Download from '@lucide/svelte/icons/download'
+  import FolderPlus from '@lucide/svelte/icons/folder-plus'
   import InfoIcon from '@lucide/svelte/icons/info'
   import Pencil from '@lucide/svelte/icons/pencil'
   import X from '@lucide/svelte/icons/x'
@@ -17,8 +18,11 @@
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
+  import AlbumDialog from './AlbumDialog.svelte'
   import Caption from './Caption.svelte'
   import { downloadFile } from './download'
+  import FavouriteButton from './FavouriteButton.svelte'
+  import { isFavouriteKey, toggleFavourites } from './filing'
   import Info from './Info.svelte'
   import { listOf, type PhotoList } from './lists.svelte'
   import { openSlides } from './slides'
@@ -40,6 +44,7 @@
 
   let hasInfo = $state(false)
   let isCorrecting = $state(false)
+  let isFiling = $state(false)
 
   const listedId = $derived(list?.at(viewer.index)?.id)
   const viewed = new ViewedPhoto(() => list?.at(viewer.index))
@@ -116,6 +121,7 @@
     if (e.ctrlKey || e.metaKey) return
     e.stopPropagation()
     if (e.key === 'Tab') wake()
+    if (isFavouriteKey(e) && photo) void toggleFavourites([photo])
     if (e.key === 'i' && photo) hasInfo = !hasInfo
     if (e.key === 'l' && viewed.details?.motion) viewer.isMotion = !viewer.isMotion
     if (e.key === 'Escape' && !list) viewer.close()
@@ -145,6 +151,8 @@
       <button class="button plain icon tool" aria-label={w.photos.playMotion} title={w.photos.playMotion} aria-pressed={viewer.isMotion} onclick={() => (viewer.isMotion = !viewer.isMotion)} data-testid="play-motion"><CirclePlay size={20} strokeWidth={1.75} /></button>
     {/if}
     {#if photo}
+      <FavouriteButton isMarked={!!photo.favourite} onclick={() => toggleFavourites([photo])} />
+      <button class="button plain icon tool wide" aria-label={w.photos.addToAlbum} title={w.photos.addToAlbum} onclick={() => (isFiling = true)}><FolderPlus size={20} strokeWidth={1.75} /></button>
       <button class="button plain icon tool" aria-label={w.photos.info} title={w.photos.info} aria-expanded={hasInfo} onclick={() => (hasInfo = !hasInfo)} data-testid="open-info"><InfoIcon size={20} strokeWidth={1.75} /></button>
       <button class="button plain icon tool wide" aria-label={w.photos.correct} title={w.photos.correct} onclick={() => (isCorrecting = true)} data-testid="correct-photo"><Pencil size={20} strokeWidth={1.75} /></button>
       <ItemActions ids={[photo.id]} title={photo.title ?? ''} ondone={continueAfter(viewer.index)} iconsOnly />
@@ -164,7 +172,8 @@
     <button class="controls turn next button plain icon tool" aria-label={w.photos.next} title={w.photos.next} onclick={() => slides?.next()}><ChevronRight size={24} strokeWidth={1.75} /></button>
   {/if}
   {#if photo}<div class="controls caption"><Caption {photo} people={viewed.people} /></div>{/if}
-  {#if photo && hasInfo}<Info {photo} details={viewed.details} oncorrect={() => (isCorrecting = true)} onclose={() => (hasInfo = false)} />{/if}
+  {#if photo && hasInfo}<Info {photo} details={viewed.details} onfile={() => (isFiling = true)} oncorrect={() => (isCorrecting = true)} onclose={() => (hasInfo = false)} />{/if}
+  {#if photo && isFiling}<AlbumDialog photos={[photo]} onclose={() => (isFiling = false)} />{/if}
   {#if photo && isCorrecting}
     {#await import('./CorrectionDialog.svelte') then { default: CorrectionDialog }}<CorrectionDialog {photo} onclose={() => (isCorrecting = false)} />{/await}
   {/if}

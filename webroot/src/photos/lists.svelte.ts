@@ -2,6 +2,7 @@ import { SvelteMap } from 'svelte/reactivity'
 import { type Photo, photoDays, type PhotoDays, type PhotoFilter, photoPage } from '../api/photos'
 import { dayRuns, PAGE_SIZE, requestsFor, type Run } from '../logic/gallery'
 import { aspectOf, tileAspect } from '../logic/photos'
+import { lake } from '../state/lake.svelte'
 
 /** Photos in some order, which may not all be loaded. */
 export interface PhotoList {
@@ -35,6 +36,8 @@ export class Gallery implements PhotoList {
   readonly #filter: PhotoFilter
   readonly #order: 'newest' | 'oldest'
   readonly #pages = new SvelteMap<number, Photo[]>()
+  /** The version of the lake's data at which each page was last requested. */
+  readonly #versions: Record<number, number> = {}
   readonly #loading: Record<number, Promise<void>> = {}
 
   constructor(filter: PhotoFilter, counts: PhotoDays, order: 'newest' | 'oldest') {
@@ -89,12 +92,27 @@ export class Gallery implements PhotoList {
     return -1
   }
 
+  /** Updates the stars of the loaded photos in a range. Their order and shapes stay, so that nothing moves. */
+  async refreshFavourites(first: number, end: number): Promise<void> {
+    const version = lake.dataVersion
+    const outdated = [...this.#pages].filter(([page]) => page * PAGE_SIZE < end && (page + 1) * PAGE_SIZE > first && this.#versions[page] !== version)
+    await Promise.all(outdated.map(async ([page, photos]) => {
+      const marked = (await this.#request(page)).filter(({ favourite }) => favourite).map(({ id }) => id)
+      if (this.#versions[page] === version) this.#pages.set(page, photos.map((photo) => (!!photo.favourite === marked.includes(photo.id) ? photo : { ...photo, favourite: !photo.favourite })))
+    }))
+  }
+
+  async #request(page: number): Promise<Photo[]> {
+    this.#versions[page] = lake.dataVersion
+    return (await Promise.all(requestsFor(this.days, page).map((request) => photoPage({ ...this.#filter, order: this.#order, ...request })))).flat()
+  }
+
   async #fetch(page: number): Promise<void> {
-    const parts = await Promise.all(requestsFor(this.days, page).map((request) => photoPage({ ...this.#filter, order: this.#order, ...request })))
+    const photos = await this.#request(page)
     const [farthest] = [...this.#pages.keys()].sort((a, b) => Math.abs(b - page) - Math.abs(a - page))
     if (this.#pages.size >= KEPT_PAGES && farthest !== undefined) this.#pages.delete(farthest)
-    this.#pages.set(page, parts.flat())
-    parts.flat().forEach((photo, i) => (this.#aspects[page * PAGE_SIZE + i] = aspectOf(photo)))
+    this.#pages.set(page, photos)
+    photos.forEach((photo, i) => (this.#aspects[page * PAGE_SIZE + i] = aspectOf(photo)))
     this.#reshaped++
   }
 }

@@ -71,6 +71,26 @@ class GalleryEditingPageIT extends BrowserTestCase {
     }
 
     @Test
+    void photosAreStarredAndPutIntoANewAlbumWithUndo() {
+        try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
+            tile(session, "p6.jpg").press(".");
+            assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(1);
+            session.button("Undo").click();
+            assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(0);
+
+            tile(session, "p6.jpg").press("x");
+            session.button("Add to album").click();
+            session.page.getByLabel("Name of the album").fill("Mr. Otter");
+            session.button("Save").click();
+            session.awaitText("1 item added to an album");
+            session.go("#/photos?view=albums").page.getByText("Mr. Otter").click();
+            assertThat(session.byTestId("photo-total")).hasText("1 item");
+            session.button("Delete album").click();
+            assertThat(session.byTestId("albums").locator("li")).hasCount(1);
+        }
+    }
+
+    @Test
     void severalPhotosAreDownloadedAndHiddenAndTheViewerGoesOn() throws IOException {
         try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
             BoundingBox upright = tile(session, "p2.jpg").boundingBox();
