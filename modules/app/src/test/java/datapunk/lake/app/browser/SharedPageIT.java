@@ -61,7 +61,8 @@ class SharedPageIT extends BrowserTestCase {
 
     @Test
     void theOwnerExportsATripAsGpx() throws IOException {
-        try (BrowserSession session = open(Screen.PHONE)) {
+        // The trip has broken.jpg, whose thumbnail is refused.
+        try (BrowserSession session = open(Screen.PHONE).expecting("422")) {
             session.page.navigate(lake.link());
             session.awaitIdle().go("#/trip/2021-05-10").button("Export trip").click();
             session.byTestId("export-kind").selectOption("points");
