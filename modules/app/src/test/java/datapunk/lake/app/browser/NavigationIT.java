@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The menus on a desktop and a phone, and what an installed lake keeps. */
 class NavigationIT extends BrowserTestCase {
@@ -18,6 +23,12 @@ class NavigationIT extends BrowserTestCase {
 
     NavigationIT() {
         super(With.TOKEN, With.SAMPLE);
+    }
+
+    @BeforeAll
+    void addPost(@TempDir Path folder) throws IOException {
+        load(Files.writeString(folder.resolve("tweets.js"), """
+                window.YTD.tweets.part0 = [{"tweet": {"id_str": "1", "created_at": "Sat Jun 14 10:00:00 +0000 2025", "full_text": "Bees"}}]"""));
     }
 
     private BrowserSession signIn(Screen screen) {
