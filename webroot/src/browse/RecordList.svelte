@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Hit } from '../api/search'
-  import { nameOf } from '../logic/entries'
-  import { destination, kindLabel } from '../logic/search-rows'
+  import { destination, kindLabel, namePerson } from '../logic/search-rows'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import { lake } from '../state/lake.svelte'
@@ -15,10 +14,9 @@
   const dates = $derived([...new Set(hits.map(({ date }) => date))])
   const linkTo = (hit: Hit) => formatRoute(destination(hit, lake.life) ?? { page: 'search', search: { record: hit.id } })
 
-  function describe({ kind, title, person, snippet, cancelled }: Hit): string {
-    const name = nameOf(person ?? '').replace(/ - Topic$/, '')
-    return [cancelled && w.people.cancelled, kind === 'search' && kindLabel(kind), name, title && snippet].filter(Boolean).join(' · ')
-  }
+  const describe = (hit: Hit) => [hit.cancelled && w.people.cancelled, hit.kind === 'search' && kindLabel(hit.kind), namePerson(hit), hit.title && hit.snippet].filter(Boolean).join(' · ')
+  /** In Google's activity, only YouTube's channels are people. */
+  const nameService = ({ source, person }: Hit) => sourceName(source === 'google.activity' && person ? 'google.youtube' : source)
 </script>
 
 {#each dates as date (date)}
@@ -29,7 +27,7 @@
         <li>
           <a href={linkTo(hit)} data-testid="topic-record">
             <span class="text"><bdi>{hit.title || hit.snippet || kindLabel(hit.kind)}</bdi> <bdi class="dim">{describe(hit)}</bdi></span>
-            <span class="small dim">{sourceName(hit.source)}</span>
+            <span class="small dim">{nameService(hit)}</span>
           </a>
         </li>
       {/each}

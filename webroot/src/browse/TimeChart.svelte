@@ -47,7 +47,7 @@
     flex: 1 0 0;
     align-content: end;
     max-width: 128px;
-    padding: var(--s4);
+    padding: var(--s4) 2px;
     border-radius: var(--r);
     outline-offset: -2px;
     text-align: center;

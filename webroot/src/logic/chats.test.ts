@@ -47,9 +47,11 @@ test('only very long texts are shortened, and never within a link or an emoji', 
 
 test('a day has one row for each conversation, without the locations that were shared in it', () => {
   const entry = (conversation: string, start: number, kind: Entry['kind'] = 'chat'): Entry => ({ id: `${start}`, kind, start, conversation, at: [5, 52], sources: ['sms'] })
+  const texts = ['Hi', '', 'Tea?', 'Yes', 'Good'].map((text, i) => ({ ...entry('a', i), text }))
+  expect(withConversations(texts)[0]?.chat?.lines.map(({ text }) => text)).toEqual(['Hi', 'Tea?', 'Yes'])
   const listed = withConversations([entry('a', 1), entry('b', 2), entry('a', 3, 'call'), entry('c', 4), entry('a', 5)])
   expect(listed.map(({ id, chat, at }) => [id, chat, at])).toEqual([
-    ['1', { messages: 2, calls: 1, last: 5 }, undefined], ['2', { messages: 1, calls: 0, last: 2 }, undefined], ['4', { messages: 1, calls: 0, last: 4 }, undefined],
+    ['1', { messages: 2, calls: 1, last: 5, lines: [] }, undefined], ['2', { messages: 1, calls: 0, last: 2, lines: [] }, undefined], ['4', { messages: 1, calls: 0, last: 4, lines: [] }, undefined],
   ])
   expect(rowsOf(listed)).toHaveLength(3)
 })

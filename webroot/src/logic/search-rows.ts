@@ -108,10 +108,13 @@ function findDocument({ id, kind, title, document }: Hit): Pick<Row, 'document' 
   return { document, foundIn: [document.name !== title && document.name, document.page && w.documents.page(document.page)].filter(Boolean).join(' · ') }
 }
 
+/** YouTube names the channel of an artist "Artist - Topic". */
+export const namePerson = ({ kind, person = '' }: Hit): string => (kind === 'watch' ? person.replace(/ - Topic$/, '') : nameOf(person))
+
 function rowOf(hit: Hit, life: Life | null | undefined): Row {
   const title = titleOf(hit)
   const isDerivedPlace = hit.source === 'lake' && hit.kind === 'place'
-  const person = nameOf(hit.person ?? '')
+  const person = namePerson(hit)
   const reason = reasonOf(hit)
   return {
     key: keyOf(hit), kind: hit.kind, id: hit.id, to: ownPage(hit) ?? destination(hit, life), day: ownPage(hit) && destination(hit, life),

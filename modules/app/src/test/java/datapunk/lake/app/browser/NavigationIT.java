@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +73,15 @@ class NavigationIT extends BrowserTestCase {
             session.expecting("401").page.keyboard().press("Enter");
             assertThat(menus).hasCount(0);
         }
+    }
+
+    @Test
+    void aNewGeofenceCanStartFromAPlace() {
+        BrowserSession session = signIn(Screen.DESKTOP).go("#/geofences");
+        session.button("New circle").click();
+        session.byTestId("geofence-place").fill("Home");
+        session.button("Home").click();
+        assertThat(session.page.getByLabel("Latitude")).hasValue(Pattern.compile("^52[.]"));
     }
 
     @Test
