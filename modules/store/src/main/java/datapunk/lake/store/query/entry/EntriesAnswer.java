@@ -117,17 +117,11 @@ public final class EntriesAnswer {
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
         writePlay(out, thing);
-        text(
-                out,
-                "service",
-                best.details().chat().map(Details.ChatPosition::service).orElse(""));
-        text(
-                out,
-                "conversation",
-                best.details()
-                        .chat()
-                        .map(chat -> chat.conversation().toString())
-                        .orElse(""));
+        Details.ChatPosition chat = best.details().chat().orElse(null);
+        if (chat != null) {
+            text(out, "conversation", chat.conversation().toString());
+            text(out, "service", chat.service());
+        }
         String point = first(thing, told -> told.details().point());
         if (!point.isEmpty() && !isPositionDeleted(thing)) {
             out.writeFieldName("at");
