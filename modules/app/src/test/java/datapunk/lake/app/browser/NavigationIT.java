@@ -79,8 +79,8 @@ class NavigationIT extends BrowserTestCase {
     void aNewGeofenceCanStartFromAPlace() {
         BrowserSession session = signIn(Screen.DESKTOP).go("#/geofences");
         session.button("New circle").click();
-        session.byTestId("geofence-place").fill("Home");
-        session.button("Home").click();
+        session.byTestId("geofence-place").fill("House in Oudwijk");
+        session.button("House in Oudwijk").click();
         assertThat(session.page.getByLabel("Latitude")).hasValue(Pattern.compile("^52[.]"));
     }
 
