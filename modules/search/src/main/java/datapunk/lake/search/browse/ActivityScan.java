@@ -52,7 +52,7 @@ final class ActivityScan {
     private final CallerData data;
     private final Selection selection;
     private final Consumer<List<Activity>> consumer;
-    private final Map<Entry, Activity> waiting = new IdentityHashMap<>();
+    private final IdentityHashMap<Entry, Activity> waiting = new IdentityHashMap<>();
     private final List<Entry> entries = new ArrayList<>();
     private final List<Play> plays = new ArrayList<>();
     private @Nullable Predicate<Origin> isShown;

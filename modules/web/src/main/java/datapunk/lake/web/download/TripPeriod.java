@@ -19,6 +19,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Resolves the parameter {@code trip}, which names any day of a trip. */
@@ -43,7 +44,7 @@ final class TripPeriod {
         return pages.load(Optional.empty())
                 .compose(page -> ctx.vertx().executeBlocking(() -> find(pages, page, LocalDate.ofEpochDay(day)), false))
                 .map(trip -> query.remove("trip")
-                        .set("from", trip.getString("start"))
+                        .set("from", Objects.requireNonNull(trip).getString("start"))
                         .set("to", trip.getString("end")));
     }
 
