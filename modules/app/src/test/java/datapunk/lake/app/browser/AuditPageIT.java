@@ -33,7 +33,7 @@ class AuditPageIT extends BrowserTestCase {
             session.page.reload();
             assertThat(session.byTestId("api-key")).containsText("Expired ");
 
-            session.page.getByLabel("View: Audit log").press("Enter");
+            session.go("#/settings/account").page.getByLabel("View: Audit log").press("Enter");
             Locator entries = session.page.getByTestId("audit-entry");
             assertThat(entries).hasCount(50);
             assertThat(entries.first()).containsText("API key created Assistant");
