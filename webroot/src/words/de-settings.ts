@@ -175,7 +175,6 @@ export const settings: typeof import('./en-settings').settings = {
   signOut: 'Abmelden',
 
   kinds: 'Gespeicherte Daten',
-  yourData: 'Deine Daten',
   take: 'Daten herunterladen',
   takeText: 'in offenen Formaten',
   export: 'Exportieren',

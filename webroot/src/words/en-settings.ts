@@ -177,7 +177,6 @@ export const settings = {
   signOut: 'Sign out',
 
   kinds: 'Stored data',
-  yourData: 'Your data',
   take: 'Download your data',
   takeText: 'in open formats',
   export: 'Export',
