@@ -29,6 +29,7 @@
     <module>modules/embedding</module>
     <module>modules/search</module>
     <module>modules/immich</module>
+    <module>modules/connections</module>
     <module>modules/media</module>
     <module>modules/mail</module>
     <module>modules/mcp</module>
@@ -73,6 +74,7 @@
     <vinnie.version>2.0.2</vinnie.version>
     <html-sanitizer.version>20260101.1</html-sanitizer.version>
     <libphonenumber.version>9.0.46</libphonenumber.version>
+    <angus.version>2.0.5</angus.version>
     <mime4j.version>0.8.15</mime4j.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <brotli.version>0.1.2</brotli.version>
@@ -286,6 +288,16 @@
         <version>${mime4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>gimap</artifactId>
+        <version>${angus.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.drewnoakes</groupId>
         <artifactId>metadata-extractor</artifactId>
         <version>${metadata-extractor.version}</version>
@@ -370,6 +382,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-immich</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-connections</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

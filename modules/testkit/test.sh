@@ -222,6 +222,8 @@ if [ -z "$fast$lint_only" ]; then
   ! have tesseract || tesseract --list-langs 2>/dev/null | grep -qx deu || want tesseract-ocr-deu
   have exiftool || want libimage-exiftool-perl
   have mosquitto_pub || want mosquitto-clients
+  [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd
+  have radicale || want radicale
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
   /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || ! can_install || want python3-aiosmtpd
   if can_install; then # without these, the tests of failover and recovery are skipped

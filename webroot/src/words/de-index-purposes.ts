@@ -30,6 +30,8 @@ export const purposes = {
   chat_file_source_pkey: 'Erkennt, ob ein Eintrag aus einem Chat stammt.',
   chat_photo_time_pkey: 'Findet, wann ein Bild in einem Chat gesendet wurde.',
   chat_photo_time_sent: 'Findet die Bilder, die an einem Tag in Chats gesendet wurden.',
+  connection_cursor_pkey: 'Findet den Lesestand einer Verbindung.',
+  connection_pkey: 'Findet die Verbindungen eines Kontos.',
   consumer_pkey: 'Findet den Stand der abgeleiteten Daten.',
   correction_pkey: 'Findet eine Korrektur.',
   data_folder_pkey: 'Findet, wo ein Datenordner beim letzten Start lag.',

@@ -60,6 +60,7 @@ class ArchitectureTest {
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("immich", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
+            Map.entry("connections", Set.of("objects", "formats", "edge", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("shards", Set.of("objects", "edge", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
@@ -98,6 +99,7 @@ class ArchitectureTest {
                             "media",
                             "mail",
                             "immich",
+                            "connections",
                             "shards",
                             "search",
                             "embedding")),
@@ -123,8 +125,20 @@ class ArchitectureTest {
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS = List.of(
-            "web", "shards", "alerts", "cluster", "indexes", "search", "mail", "media", "immich", "ingest", "cache",
-            "store", "monitor");
+            "web",
+            "shards",
+            "alerts",
+            "cluster",
+            "indexes",
+            "search",
+            "mail",
+            "media",
+            "immich",
+            "connections",
+            "ingest",
+            "cache",
+            "store",
+            "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

@@ -109,7 +109,8 @@ final class ImportVerticle extends VerticleBase {
                         start.keep(),
                         start.without(),
                         Optional.empty(),
-                        options))
+                        options,
+                        start.connection()))
                 .compose(this::open);
     }
 

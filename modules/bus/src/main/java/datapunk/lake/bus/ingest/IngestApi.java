@@ -95,6 +95,7 @@ public final class IngestApi {
      * @param keep whether uploaded originals stay after the import, so that they can be read again
      * @param without kinds that the import leaves out
      * @param options how the files are to be read; fault {@code option-invalid}
+     * @param connection the connection that fetched the files
      */
     public record StartImport(
             Owner owner,
@@ -102,11 +103,23 @@ public final class IngestApi {
             boolean sample,
             boolean keep,
             Set<ObservationKind> without,
-            FileOptions options)
+            FileOptions options,
+            Optional<UUID> connection)
             implements BusMessage {
         public StartImport {
             files = List.copyOf(files);
             without = Set.copyOf(without);
+        }
+
+        /** An import of files that no connection fetched. */
+        public StartImport(
+                Owner owner,
+                List<InputPath> files,
+                boolean sample,
+                boolean keep,
+                Set<ObservationKind> without,
+                FileOptions options) {
+            this(owner, files, sample, keep, without, options, Optional.empty());
         }
 
         /** An import without read options. */

@@ -106,6 +106,7 @@ public final class StoreWriteApi {
      * @param without kinds that it leaves out; one that reads again leaves out what the earlier import did
      * @param reread set when the files of an earlier import are read again
      * @param options how the user wants the files read
+     * @param connection the connection that fetched the files; a reread inherits it
      */
     public record OpenImport(
             Owner owner,
@@ -115,11 +116,25 @@ public final class StoreWriteApi {
             boolean keep,
             Set<ObservationKind> without,
             Optional<Reread> reread,
-            FileOptions options)
+            FileOptions options,
+            Optional<UUID> connection)
             implements BusMessage {
         public OpenImport {
             inputs = List.copyOf(inputs);
             without = Set.copyOf(without);
+        }
+
+        /** An import that names no connection. */
+        public OpenImport(
+                Owner owner,
+                UUID id,
+                boolean sample,
+                List<InputPath> inputs,
+                boolean keep,
+                Set<ObservationKind> without,
+                Optional<Reread> reread,
+                FileOptions options) {
+            this(owner, id, sample, inputs, keep, without, reread, options, Optional.empty());
         }
 
         /** An import of new files that leaves nothing out. */

@@ -85,7 +85,8 @@ public final class Schema {
             "V070_documents",
             "V071_place_names",
             "V072_album_edits",
-            "V073_display_names");
+            "V073_display_names",
+            "V074_connections");
 
     private Schema() {}
 

@@ -70,7 +70,10 @@ final class LedgerWriter {
                 open.inputs().stream().allMatch(InputPath::kept) ? places.store() : places.folder(),
                 ImportClaims.FIRST_TERM,
                 StoredJson.options(open.options().values()),
-                open.options().path());
+                open.options().path(),
+                open.connection(),
+                open.owner().shard(),
+                open.reread().map(Reread::replaced));
         return open;
     }
 

@@ -1,0 +1,39 @@
+package datapunk.lake.connections.source;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import java.util.Locale;
+
+/** Why a server cannot be synced. The message of a failure never has the path of a URL, which may be a secret. */
+public enum SyncFailure {
+    /** The user name or password is wrong. It is not tried again until the user asks. */
+    SIGN_IN_REFUSED,
+    /** The key that encrypted the secret is not here. */
+    SECRET_NEEDED,
+    /** The account may not reach this address. */
+    ADDRESS_FORBIDDEN,
+    /** The name of the host does not resolve. */
+    HOST_UNKNOWN,
+    /** The server does not answer, or the connection was cut. */
+    SERVER_UNREACHABLE,
+    /** The certificate or the handshake is wrong. */
+    TLS_FAILED,
+    /** A secret would be sent without TLS. */
+    TLS_REQUIRED,
+    /** The address or a chosen folder does not exist on the server. */
+    FOLDER_MISSING,
+    /** The server reports an error, breaks the protocol or exceeds a limit. */
+    SERVER_FAILED,
+    /** The lake could not store what it fetched. */
+    SYNC_NOT_STORED;
+
+    /** Returns the code of the fault. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns this failure with a sentence for the user. */
+    public FaultException because(String detail) {
+        return Fault.user(code(), detail).exception();
+    }
+}

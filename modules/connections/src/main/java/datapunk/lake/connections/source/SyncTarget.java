@@ -1,0 +1,35 @@
+package datapunk.lake.connections.source;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The lake during one sync. Its methods throw an unchecked exception once the user has paused, changed or removed the connection. */
+public interface SyncTarget {
+    /** Returns a number that changes whenever everything must be fetched again. A source makes it part of its cursors. */
+    int epoch();
+
+    /** Returns the cursors whose keys start with a prefix. */
+    Map<String, String> readCursors(String prefix);
+
+    /** Stores cursors in one transaction. An empty value deletes its key. They are in backups, so they hold no secret and no content. */
+    void saveCursors(Map<String, String> changes);
+
+    /** Creates an empty file, which is deleted after the sync. */
+    Path createFile() throws IOException;
+
+    /** Moves files among the kept originals, imports them together and waits for that. It returns the keys of the originals. */
+    List<String> importFiles(List<NamedFile> files) throws IOException;
+
+    /** Opens an original, unless it has been deleted, as it is by an undo. */
+    Optional<InputStream> openOriginal(String key) throws IOException;
+
+    /** Reports progress. It is cheap enough to be called for every record. */
+    void reportProgress(String folder, long done, long total);
+
+    /** A file, and its name in the import report. */
+    record NamedFile(Path path, String name) {}
+}
