@@ -27,6 +27,7 @@ import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
 import datapunk.lake.web.cache.CacheRoutes;
 import datapunk.lake.web.cluster.ClusterRoute;
+import datapunk.lake.web.connections.ConnectionRoutes;
 import datapunk.lake.web.devices.DeviceRoutes;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.diagnostics.DiagnosticsRoutes;
@@ -279,6 +280,7 @@ final class WebRoutes {
         ChatRoutes.add(router, bus);
         new DocumentRoutes(bus).add(router);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
+        new ConnectionRoutes(bus).add(router);
         new KeyRoutes(bus).add(router);
         new AuditRoute(bus).add(router);
         new MoveRoutes(bus, WebConfig.OWNER).add(router);

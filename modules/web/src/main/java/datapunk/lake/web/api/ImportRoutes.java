@@ -225,7 +225,7 @@ public final class ImportRoutes {
     /** The id of an import in the path. */
     static UUID id(RoutingContext ctx) {
         String text = Params.path(ctx, "id");
-        if (!text.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")) {
+        if (!Params.isId(text)) {
             throw Params.malformed(
                     "id", "must be an import ID from /api/imports, such as 0197c0de-0000-7000-8000-000000000001.");
         }

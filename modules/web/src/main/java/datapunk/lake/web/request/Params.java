@@ -127,4 +127,9 @@ public final class Params {
     public static String brief(String text) {
         return text.length() <= 40 ? text : text.substring(0, 40) + "…";
     }
+
+    /** Whether a text is a complete UUID. */
+    public static boolean isId(String text) {
+        return text.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
+    }
 }
