@@ -92,7 +92,8 @@ final class MemoryStore {
                             Set.of(),
                             Map.of(),
                             List.of(),
-                            List.of());
+                            List.of(),
+                            Optional.empty());
                 }));
         bus.answer(
                 OriginalsApi.LIST_RELEASED, _ -> Future.succeededFuture(new OriginalsApi.ReleasedOriginals(List.of())));

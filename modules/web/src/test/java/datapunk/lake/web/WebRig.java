@@ -267,7 +267,8 @@ public final class WebRig implements AutoCloseable {
                 Set.of(),
                 Map.of(),
                 List.of(),
-                List.of(line));
+                List.of(line),
+                Optional.empty());
     }
 
     /** An answer in JSON. */

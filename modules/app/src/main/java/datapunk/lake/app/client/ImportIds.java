@@ -1,6 +1,7 @@
 package datapunk.lake.app.client;
 
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -23,10 +24,12 @@ public final class ImportIds {
             return text;
         }
         String beginning = text.toLowerCase(Locale.ROOT);
-        List<String> found = lake.imports().stream()
-                .map(o -> ((JsonObject) o).getString("id"))
-                .filter(id -> !beginning.isEmpty() && id.startsWith(beginning))
-                .toList();
+        JsonArray imports = beginning.matches("[0-9a-f-]+")
+                ? lake.send("GET", "/api/imports?prefix=" + beginning, null).getJsonArray("imports")
+                : JsonArray.of();
+        List<String> found =
+                imports.stream().map(o -> ((JsonObject) o).getString("id")).toList();
+
         return switch (found.size()) {
             case 0 ->
                 throw new LakeClientException(

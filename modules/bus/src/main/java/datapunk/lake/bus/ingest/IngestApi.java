@@ -260,7 +260,8 @@ public final class IngestApi {
             double etaSeconds,
             StageCounts stages,
             @JsonField(inline = true) Ledger.Counts counts,
-            Optional<String> waitingFor)
+            Optional<String> waitingFor,
+            @JsonField(omitEmpty = true) Optional<UUID> connection)
             implements BusMessage {}
 
     /** Records that have passed each stage. */

@@ -23,6 +23,7 @@ import java.util.UUID;
  * @param originals size of each uploaded original that the lake keeps for it, by key
  * @param announced names of the parts of Google Takeout that it was given, while it has not ended
  * @param files one line per content
+ * @param connection the connection that fetched its files
  */
 public record Ledger(
         UUID id,
@@ -35,7 +36,8 @@ public record Ledger(
         Set<KindGroup> without,
         Map<String, Long> originals,
         List<String> announced,
-        List<FileLine> files)
+        List<FileLine> files,
+        Optional<UUID> connection)
         implements BusMessage {
 
     public Ledger {

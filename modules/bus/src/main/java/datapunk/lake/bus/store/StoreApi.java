@@ -202,8 +202,14 @@ public final class StoreApi {
      */
     public record DatabaseLoad(double busyShare, int waiting, double p95Millis) implements BusMessage {}
 
-    /** Asks for all imports. */
-    public record ListImports(Owner owner) implements BusMessage {}
+    /** Requests the imports whose ID has a prefix. The offset and limit apply to those of each connection, and to no others. */
+    public record ListImports(Owner owner, Optional<UUID> connection, String prefix, int offset, int limit)
+            implements BusMessage {
+        /** Requests all imports. */
+        public ListImports(Owner owner) {
+            this(owner, Optional.empty(), "", 0, Integer.MAX_VALUE);
+        }
+    }
 
     /** Imports, newest first. */
     public record Imports(List<Ledger> imports) implements BusMessage {

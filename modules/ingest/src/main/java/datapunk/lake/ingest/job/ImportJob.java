@@ -138,7 +138,8 @@ final class ImportJob {
                 estimate.etaSeconds(),
                 stageProgress.counts(),
                 committer.counts(),
-                waitingFor());
+                waitingFor(),
+                request.connection());
     }
 
     /** What it waits for, if it does. */

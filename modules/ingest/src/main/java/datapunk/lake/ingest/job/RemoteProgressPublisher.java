@@ -65,6 +65,18 @@ final class RemoteProgressPublisher {
         String file = ledger.files().isEmpty() ? "" : ledger.files().getLast().path();
         var stages = new StageCounts(read, read, read, read, read, read, read);
         return new ImportProgress(
-                owner, ledger.id(), ledger.status(), file, 0, 0, read, 0, -1, stages, counts, Optional.empty());
+                owner,
+                ledger.id(),
+                ledger.status(),
+                file,
+                0,
+                0,
+                read,
+                0,
+                -1,
+                stages,
+                counts,
+                Optional.empty(),
+                ledger.connection());
     }
 }

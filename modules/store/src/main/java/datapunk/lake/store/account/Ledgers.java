@@ -16,7 +16,6 @@ import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.ReadConnection;
@@ -63,14 +62,14 @@ public final class Ledgers {
         this.pool = pool;
     }
 
-    /** All imports of an owner, newest first. */
+    /** The imports of an owner, newest first. */
     public Future<Imports> list(ListImports question) {
-        return ledgers(question.owner(), null).map(Imports::new);
+        return ledgers(question, null).map(Imports::new);
     }
 
     /** One import; fault {@code import-unknown}. */
     public Future<Ledger> read(ReadImport question) {
-        return ledgers(question.owner(), question.id())
+        return ledgers(new ListImports(question.owner()), question.id())
                 .compose(found -> found.isEmpty() ? unknown() : Future.succeededFuture(found.getFirst()));
     }
 
@@ -113,9 +112,10 @@ public final class Ledgers {
                 .exception());
     }
 
-    private Future<List<Ledger>> ledgers(Owner owner, @Nullable UUID id) {
-        return memory.submit(
-                        owner, RequestScope.current(), reserved -> readLedgers(reserved, Tuple.of(owner.shard(), id)))
+    private Future<List<Ledger>> ledgers(ListImports list, @Nullable UUID id) {
+        var values = Tuple.of(
+                list.owner().shard(), id, list.connection().orElse(null), list.prefix(), list.offset(), list.limit());
+        return memory.submit(list.owner(), RequestScope.current(), reserved -> readLedgers(reserved, values))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)));
     }
 
@@ -158,7 +158,8 @@ public final class Ledgers {
                         .toList()),
                 sizes(row.getJsonObject(21)),
                 texts(row.getJsonArray(24)),
-                lines);
+                lines,
+                Optional.ofNullable(row.getUUID(28)));
     }
 
     private static Map<String, Long> sizes(JsonObject json) {

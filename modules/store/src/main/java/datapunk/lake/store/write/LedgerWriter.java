@@ -106,7 +106,8 @@ final class LedgerWriter {
                     found.getBoolean(3),
                     without,
                     open.reread(),
-                    inherits ? options(found, 7) : open.options());
+                    inherits ? options(found, 7) : open.options(),
+                    Optional.ofNullable(found.getObject("connection", UUID.class)));
         }
     }
 
@@ -132,7 +133,8 @@ final class LedgerWriter {
                     KindCodes.of(row.getArray(12)),
                     Optional.ofNullable(row.getObject(6, UUID.class))
                             .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
-                    options(row, 13));
+                    options(row, 13),
+                    Optional.ofNullable(row.getObject("connection", UUID.class)));
             boolean here = places.reaches(row.getString(8));
             imports.add(new UnfinishedImport(
                     request,

@@ -1,5 +1,6 @@
 -- The imports of an owner, newest first, or only import $2; each file with its rejects by reason. The lists that belong to
--- an import are only in its first row: they may be as long as it has files.
+-- an import are only in its first row: they may be as long as it has files. $3 is a connection and $4 the start of an ID.
+-- Of each connection, $5 imports are skipped and $6 are listed.
 select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting') then 'paused' else i.status end, i.sample, i.started, i.finished, i.message,
        f.ordinal, f.path, f.format, f.status, f.stored, f.duplicate, f.superseded, f.rejected,
        f.partial, f.message, f.bytes, f.elements, f.observations,
@@ -17,13 +18,18 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
             when i.status in ('queued', 'running', 'waiting')
             then jsonb_path_query_array(i.given, '$[*].name ? (@ like_regex "takeout-[0-9]{8}T" flag "i")')
             else '[]' end,
-       i.without, r.masked, coalesce(r.options, '{}')
-from import i
-left join (
-    select *, row_number() over (partition by import_id order by ordinal) = 1 as is_first
+       i.without, r.masked, coalesce(r.options, '{}'), i.connection
+from (
+    select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
+    from import
+    where shard_key = $1 and ($2::uuid is null or id = $2) and ($3::uuid is null or connection = $3)
+      and ($4::text = '' or starts_with(id::text, $4)) and (connection is null or $6::int > 0)
+) i
+left join lateral (
+    select *, row_number() over (order by ordinal) = 1 as is_first
     from import_file
-    where shard_key = $1 and ($2::uuid is null or import_id = $2)
-) f on f.import_id = i.id
+    where shard_key = $1 and import_id = i.id
+) f on true
 -- The limit keeps this a lookup by key. With outdated statistics, a join compares every file with every reading.
 left join lateral (
     select declined, masked, options from reading where shard_key = f.shard_key and id = f.reading_id limit 1
@@ -35,5 +41,5 @@ left join lateral (
           where shard_key = f.shard_key and reading_id = f.reading_id and f.rejected > 0 and f.read_again is null
           group by reason) r
 ) q on true
-where i.shard_key = $1 and ($2::uuid is null or i.id = $2)
+where i.connection is null or i.position between 1 and $6
 order by i.started desc, i.id, f.ordinal

@@ -7,5 +7,5 @@ select i.sample,
        i.keep, i.status,
        exists (select from import o
                where o.shard_key = i.shard_key and o.replaces = i.id and o.status in ('queued', 'running', 'waiting')),
-       i.without, i.options, i.options_path, i.dropped <> '{}' as dropped
+       i.without, i.options, i.options_path, i.dropped <> '{}' as dropped, i.connection
 from import i where i.shard_key = ? and i.id = ?

@@ -6,7 +6,8 @@ select i.shard_key, i.id, i.sample, i.given, i.keep, i.replaces, i.accept_fewer,
        coalesce((select f.path from import_file f
                  where f.shard_key = i.shard_key and f.import_id = i.id and f.status = 'running'
                    and i.current_file is not null and starts_with(f.path, i.current_file || '!/')
-                 order by f.ordinal desc limit 1), i.current_file)
+                 order by f.ordinal desc limit 1), i.current_file),
+       i.connection
 from import i
 cross join lateral (
     select coalesce(sum(checkpoint), 0) + count(*) as progress

@@ -79,10 +79,25 @@ public final class ImportRoutes {
     }
 
     private void list(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        Optional<String> connection = params.text("connection");
+        if (!connection.map(Params::isId).orElse(true)) {
+            throw Params.malformed("connection", "must be an ID from /api/connections.");
+        }
+        String prefix = params.text("prefix").orElse("");
+        if (!prefix.matches("[0-9a-f-]*")) {
+            throw Params.malformed("prefix", "must be the start of an import ID, in lower case.");
+        }
+        var request = new ListImports(
+                Caller.of(ctx).owner(),
+                connection.map(UUID::fromString),
+                prefix,
+                params.integer("offset", 0, 0, Integer.MAX_VALUE),
+                params.integer("limit", 100, 0, 1_000));
         send(
                 ctx,
                 200,
-                bus.ask(StoreApi.LIST_IMPORTS, new ListImports(Caller.of(ctx).owner()), Responses.scopeOf(ctx))
+                bus.ask(StoreApi.LIST_IMPORTS, request, Responses.scopeOf(ctx))
                         .map(found -> LedgerJson.of(found, keepOriginals, clock.millis())));
     }
 

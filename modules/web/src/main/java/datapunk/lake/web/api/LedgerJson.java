@@ -63,6 +63,7 @@ public final class LedgerJson {
                                 .map(KindGroup::code)
                                 .toList()))
                 .put("originals", originals(ledger.originals()));
+        ledger.connection().ifPresent(id -> json.put("connection", id.toString()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));
         // An import can have 100,000 files, so each becomes JSON only while it is being encoded.
         return json.put("files", new JsonArray(new AbstractList<JsonObject>() {

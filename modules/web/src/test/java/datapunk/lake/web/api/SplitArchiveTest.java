@@ -29,7 +29,8 @@ class SplitArchiveTest {
                 one.without(),
                 one.originals(),
                 announced,
-                List.of(paths).stream().map(SplitArchiveTest::line).toList());
+                List.of(paths).stream().map(SplitArchiveTest::line).toList(),
+                Optional.empty());
     }
 
     private static Ledger.FileLine line(String path) {
