@@ -51,6 +51,8 @@ tags:
     description: Phones and trackers that send live data, their keys and their daily logs.
   - name: imports
     description: Importing files and undoing imports.
+  - name: connections
+    description: Accounts on mail, calendar and contacts servers, which are synced every hour.
   - name: events
     description: Subscriptions and webhooks.
   - name: geofences
@@ -2881,6 +2883,146 @@ paths:
                 $ref: '#/components/schemas/Photo'
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/connections:
+    get:
+      tags: [connections]
+      operationId: listConnections
+      x-access: member
+      summary: List the connections, oldest first, and the presets for new ones.
+      responses:
+        '200':
+          description: The connections, without their secrets.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connections'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [connections]
+      operationId: addConnection
+      x-access: member
+      summary: Test a connection, store it and start its first sync.
+      description: |
+        Fails as a test does, or with `connection-exists` (409) or `too-many-connections`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConnectionSettings'}
+      responses:
+        '201':
+          description: The connection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/test:
+    post:
+      tags: [connections]
+      operationId: testConnection
+      x-access: member
+      summary: Sign in to a server and list its folders, without storing anything.
+      description: |
+        Fails with `connection-invalid`, `sign-in-refused`, `secret-needed`, `tls-required` or `folder-missing` (400),
+        `address-forbidden` (403), or `host-unknown`, `server-unreachable`, `tls-failed` or `server-failed` (502).
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConnectionSettings'}
+      responses:
+        '200':
+          description: The mail folders, calendars or address books.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConnectionFolders'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/{id}:
+    put:
+      tags: [connections]
+      operationId: changeConnection
+      x-access: member
+      summary: Test new settings, and replace those of a connection with them.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConnectionSettings'}
+      responses:
+        '200':
+          description: The connection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [connections]
+      operationId: removeConnection
+      x-access: member
+      summary: Remove a connection and delete its secrets.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+        - {name: data, in: query, required: true, description: Whether its imports are kept or undone in the background., schema: {type: string, enum: [keep, remove]}}
+      responses:
+        '204':
+          description: It is removed, but stays in the list as long as the lake has any of its imports.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/{id}/pause:
+    post:
+      tags: [connections]
+      operationId: pauseConnection
+      x-access: member
+      summary: Pause the syncs of a connection.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The connection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/{id}/resume:
+    post:
+      tags: [connections]
+      operationId: resumeConnection
+      x-access: member
+      summary: Resume the syncs of a connection.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The connection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/{id}/sync:
+    post:
+      tags: [connections]
+      operationId: syncConnection
+      x-access: member
+      summary: Start a sync now, instead of within the hour.
+      description: |
+        Fails with `connection-paused` (409) while the connection is paused.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                full: {type: boolean, default: false, description: Whether everything is fetched again.}
+      responses:
+        '200':
+          description: The connection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/immich:
     get:
       tags: [imports]
@@ -3700,6 +3842,12 @@ paths:
       operationId: listImports
       x-access: member
       summary: List imports, newest first.
+      description: Imports that no connection fetched are listed completely. Those of each connection are listed in pages.
+      parameters:
+        - {name: connection, in: query, description: Only the imports of this connection., schema: {type: string, format: uuid}}
+        - {name: prefix, in: query, description: Only the imports whose ID starts with this., schema: {type: string}}
+        - {name: offset, in: query, description: How many imports of each connection are skipped., schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: How many imports of each connection are listed., schema: {type: integer, minimum: 0, maximum: 1000, default: 100}}
       responses:
         '200':
           description: The import reports.
@@ -7681,6 +7829,86 @@ components:
                   some files of an uploaded folder contain them, but it is not known which. `external`: the file is on
                   your own disk.
                 enum: [remove, keep, keep-folder, external]
+    ConnectionKind: {type: string, enum: [imap, ics, caldav, carddav]}
+    ConnectionSettings:
+      type: object
+      required: [kind]
+      properties:
+        id: {type: string, format: uuid, description: Only for a test. The connection whose secrets are used if none are given.}
+        kind: {$ref: '#/components/schemas/ConnectionKind'}
+        name: {type: string, maxLength: 100, description: The default is the user or the host.}
+        address:
+          type: string
+          description: |
+            A host name, which implies TLS, or a URL with imaps, imap (STARTTLS), https, http or webcal. The address of
+            an ICS file is a secret. If it is empty, an existing connection keeps its own.
+        user: {type: string}
+        password: {type: string, description: 'If it is empty, an existing connection keeps its own, unless the way to its server changes.'}
+        allowUnencrypted: {type: boolean, default: false, description: Whether secrets may be sent without TLS.}
+        certificate: {type: string, description: PEM certificates that are trusted instead of the public authorities.}
+        folders: {type: array, items: {type: string}, description: 'IDs from a test. Without any, the default folders are synced.'}
+        since: {type: [string, 'null'], format: date, description: The first day of the emails that are fetched.}
+    ConnectionFolders:
+      type: object
+      required: [folders]
+      properties:
+        folders:
+          type: array
+          items:
+            type: object
+            required: [id, name, byDefault]
+            properties:
+              id: {type: string}
+              name: {type: string}
+              byDefault: {type: boolean, description: Whether it is synced if no folders are chosen.}
+    Connection:
+      type: object
+      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports]
+      properties:
+        id: {type: string, format: uuid}
+        kind: {$ref: '#/components/schemas/ConnectionKind'}
+        name: {type: string}
+        address: {type: string, description: 'Of an ICS file, only the scheme and the host.'}
+        user: {type: string}
+        allowUnencrypted: {type: boolean}
+        certificate: {type: string}
+        folders: {type: array, items: {type: string}}
+        since: {type: [string, 'null'], format: date}
+        state: {type: string, enum: [syncing, synced, failed, paused, removing, removed]}
+        progress:
+          type: [object, 'null']
+          description: How many of the new records in a folder have been fetched.
+          required: [folder, done, total]
+          properties:
+            folder: {type: string}
+            done: {type: integer}
+            total: {type: integer}
+        synced: {type: [string, 'null'], format: date-time, description: When a sync last succeeded.}
+        next: {type: [string, 'null'], format: date-time, description: When the next sync is due. Null while the connection waits for its user.}
+        problem:
+          type: [object, 'null']
+          description: Why the last sync failed.
+          required: [code, detail]
+          properties:
+            code: {type: string, description: 'A code of a failed test, or `sync-not-stored`.'}
+            detail: {type: string}
+        imports: {type: integer, description: How many of its imports are neither undone nor replaced.}
+    Connections:
+      type: object
+      required: [connections, presets]
+      properties:
+        connections: {type: array, items: {$ref: '#/components/schemas/Connection'}}
+        presets:
+          type: array
+          items:
+            type: object
+            required: [id, name, kind, address, help]
+            properties:
+              id: {type: string, description: A provider has one ID for all kinds.}
+              name: {type: string}
+              kind: {$ref: '#/components/schemas/ConnectionKind'}
+              address: {type: string}
+              help: {type: string, description: The URL of the provider's page about app passwords.}
     ImmichStatus:
       type: object
       required: [state, assets]
@@ -8202,7 +8430,7 @@ components:
               imports: {type: array, items: {type: string, format: uuid}, description: The imports that contain the parts.}
         originals:
           type: object
-          description: The uploaded files kept for all imports. A file shared by several imports counts once.
+          description: The uploaded files kept for the listed imports. A file shared by several imports counts once.
           required: [files, bytes, keep]
           properties:
             files: {type: integer}
@@ -8221,6 +8449,7 @@ components:
         seconds: {type: number}
         message: {type: [string, 'null']}
         replaces: {type: [string, 'null'], format: uuid, description: The earlier import whose files this one re-read.}
+        connection: {type: string, format: uuid, description: 'The connection that fetched the files, if one did.'}
         without:
           type: array
           description: Kinds of data that were skipped, or removed later.
@@ -8486,6 +8715,7 @@ components:
         records: {type: integer}
         recordsPerSecond: {type: number}
         etaSeconds: {type: number, description: -1 if unknown.}
+        connection: {type: string, format: uuid, description: 'The connection that fetched the files, if one did.'}
         waitingFor:
           type: [string, 'null']
           description: What the import is waiting for, such as "the disk is full; about 2.1 GB more is needed".

@@ -8,6 +8,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cluster.ClusterApi;
+import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.FolderApi;
@@ -64,6 +65,7 @@ class PinnedResponsesTest {
             BrowseApi.class,
             CacheApi.class,
             ClusterApi.class,
+            ConnectionsApi.class,
             DeletionApi.class,
             DiagnosticsApi.class,
             DocumentApi.class,

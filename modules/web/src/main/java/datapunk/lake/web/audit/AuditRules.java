@@ -5,6 +5,7 @@ import static datapunk.lake.web.audit.AuditRule.on;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.connections.ConnectionRoutes;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.Params;
 import io.vertx.ext.web.RoutingContext;
@@ -30,6 +31,14 @@ final class AuditRules {
                     .withSubject(path("id")),
             on("POST /api/webhooks", AuditAction.WEBHOOK_ADDED).withSubject(AuditRules::readHost),
             on("DELETE /api/webhooks/{id}", AuditAction.WEBHOOK_REMOVED),
+            on("POST /api/connections", AuditAction.CONNECTION_ADDED).withSubject(field("kind")),
+            on("PUT /api/connections/{id}", AuditAction.CONNECTION_CHANGED).withSubject(path("id")),
+            on("DELETE /api/connections/{id}", AuditAction.CONNECTION_REMOVED)
+                    .when(ConnectionRoutes::keepsData)
+                    .withSubject(path("id")),
+            on("DELETE /api/connections/{id}", AuditAction.CONNECTION_DATA_REMOVED)
+                    .when(Predicate.not(ConnectionRoutes::keepsData))
+                    .withSubject(path("id")),
             on("PUT /api/family", AuditAction.FAMILY_JOINED).when(isTrue("sharing")),
             on("PUT /api/family", AuditAction.FAMILY_LEFT)
                     .when(isTrue("sharing").negate()),

@@ -65,12 +65,17 @@ public record ConnectionRoutes(Bus bus) {
         send(ctx, 200, bus.ask(ConnectionsApi.SYNC, new ConnectionsApi.StartSync(owner(ctx), readId(ctx), full)));
     }
 
+    /** Whether a request to remove a connection keeps its data. There is no default. */
+    public static boolean keepsData(RoutingContext ctx) {
+        return switch (new Params(ctx.queryParams()).text("data").orElse("")) {
+            case "keep" -> true;
+            case "remove" -> false;
+            default -> throw Params.malformed("data", "must be keep or remove.");
+        };
+    }
+
     private void remove(RoutingContext ctx) {
-        String data = new Params(ctx.queryParams()).text("data").orElse("");
-        if (!data.equals("keep") && !data.equals("remove")) {
-            throw Params.malformed("data", "must be keep or remove.");
-        }
-        bus.ask(ConnectionsApi.REMOVE, new ConnectionsApi.Remove(owner(ctx), readId(ctx), data.equals("keep")))
+        bus.ask(ConnectionsApi.REMOVE, new ConnectionsApi.Remove(owner(ctx), readId(ctx), keepsData(ctx)))
                 .compose(_ -> ctx.response().setStatusCode(204).end())
                 .onFailure(ctx::fail);
     }

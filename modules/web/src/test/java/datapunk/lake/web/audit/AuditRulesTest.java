@@ -44,6 +44,7 @@ class AuditRulesTest {
             POST /api/shared/unlock
             POST /api/live/mappings/preview
             POST /api/webhooks/{id}/test
+            POST /api/connections/test
             POST /api/alerts/check
             POST /api/alerts/receivers/{name}/test
             # These only prepare what is recorded later, or continue the same session.
@@ -63,6 +64,9 @@ class AuditRulesTest {
             POST /api/imports/{id}/reread
             POST /api/live/devices/{id}/reread
             POST /api/immich/sync
+            POST /api/connections/{id}/pause
+            POST /api/connections/{id}/resume
+            POST /api/connections/{id}/sync
             POST /api/media/copy
             POST /api/media/scan
             POST /api/rebuild
