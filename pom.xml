@@ -75,6 +75,7 @@
     <html-sanitizer.version>20260101.1</html-sanitizer.version>
     <libphonenumber.version>9.0.46</libphonenumber.version>
     <angus.version>2.0.5</angus.version>
+    <httpclient.version>5.7</httpclient.version>
     <mime4j.version>0.8.15</mime4j.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <brotli.version>0.1.2</brotli.version>
@@ -296,6 +297,11 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>gimap</artifactId>
         <version>${angus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>com.drewnoakes</groupId>

@@ -28,6 +28,14 @@
       <artifactId>lake-edge</artifactId>
     </dependency>
     <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-timeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
     </dependency>

@@ -60,7 +60,7 @@ class ArchitectureTest {
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("immich", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
-            Map.entry("connections", Set.of("objects", "formats", "edge", "pg", "geo", "bus", "model")),
+            Map.entry("connections", Set.of("objects", "formats", "timeline", "edge", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("shards", Set.of("objects", "edge", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
