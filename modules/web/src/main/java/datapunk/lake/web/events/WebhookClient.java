@@ -3,6 +3,7 @@ package datapunk.lake.web.events;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.live.Webhook;
+import datapunk.lake.edge.outbound.OutboundAddresses;
 import datapunk.lake.edge.outbound.Poster;
 import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.model.Owner;
@@ -40,6 +41,6 @@ public final class WebhookClient {
     }
 
     private Predicate<InetAddress> allowed(Webhook hook) {
-        return address -> Targets.allows(address, hook.owner().equals(lakeOwner));
+        return address -> OutboundAddresses.allows(address, hook.owner().equals(lakeOwner));
     }
 }

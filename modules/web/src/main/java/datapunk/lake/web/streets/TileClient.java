@@ -2,7 +2,7 @@ package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.web.auth.PrivateNetwork;
+import datapunk.lake.edge.outbound.PrivateNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

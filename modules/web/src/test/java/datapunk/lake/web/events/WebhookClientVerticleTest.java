@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.live.Webhook;
+import datapunk.lake.edge.outbound.OutboundAddresses;
 import datapunk.lake.edge.outbound.Poster;
 import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.model.Owner;
@@ -50,8 +51,8 @@ class WebhookClientVerticleTest {
         "0.0.0.0,false,false"
     })
     void onlyTheOwnerReachesTheOwnNetworkAndNobodyTheMetadataOfACloud(String address, boolean owner, boolean others) {
-        assertEquals(owner, Targets.allows(InetAddress.ofLiteral(address), true));
-        assertEquals(others, Targets.allows(InetAddress.ofLiteral(address), false));
+        assertEquals(owner, OutboundAddresses.allows(InetAddress.ofLiteral(address), true));
+        assertEquals(others, OutboundAddresses.allows(InetAddress.ofLiteral(address), false));
     }
 
     @ParameterizedTest

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.edge.outbound.PrivateNetwork;
 import datapunk.lake.web.WebRig;
 import datapunk.lake.web.WebRig.Reply;
-import datapunk.lake.web.auth.PrivateNetwork;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

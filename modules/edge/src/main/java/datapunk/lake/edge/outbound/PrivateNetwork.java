@@ -1,4 +1,4 @@
-package datapunk.lake.web.auth;
+package datapunk.lake.edge.outbound;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
