@@ -2,6 +2,7 @@ package datapunk.lake.connections.source;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import java.io.IOException;
 import java.util.Locale;
 
 /** Why a server cannot be synced. The message of a failure never has the path of a URL, which may be a secret. */
@@ -30,6 +31,11 @@ public enum SyncFailure {
     /** Returns the code of the fault. */
     public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Explains a failure of the lake's own disk or bucket, which must not be blamed on the server. */
+    public static FaultException explainStorage(IOException error) {
+        return SYNC_NOT_STORED.because("The lake cannot store what it fetches. " + error.getMessage());
     }
 
     /** Returns this failure with a sentence for the user. */

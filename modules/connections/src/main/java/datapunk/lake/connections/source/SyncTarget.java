@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The lake during one sync. Its methods throw an unchecked exception once the user has paused, changed or removed the connection. */
+/** The lake during one sync. The thread is interrupted once the user has paused, changed or removed the connection. */
 public interface SyncTarget {
     /** Returns a number that changes whenever everything must be fetched again. A source makes it part of its cursors. */
     int epoch();

@@ -1,0 +1,138 @@
+package datapunk.lake.connections.imap;
+
+import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.connections.source.SyncTarget;
+import datapunk.lake.model.hash.Sha256;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Collects emails in a file of the format mboxrd, with Takeout's headers. Closing it imports them, and then saves the cursors. */
+final class MboxBatch implements Closeable {
+    private static final long FULL_BYTES = 128L << 20;
+    private static final String FOLDER_KEY = "folder ";
+    private static final byte[] FROM = "From ".getBytes(StandardCharsets.US_ASCII);
+    private static final DateTimeFormatter SEPARATOR = DateTimeFormatter.ofPattern(
+                    "'From imap 'EEE MMM dd HH:mm:ss Z yyyy", Locale.US)
+            .withZone(ZoneOffset.UTC);
+
+    private final SyncTarget target;
+    private final Map<String, String> stored;
+    private final Map<String, FolderCursor> cursors = new HashMap<>();
+    private final SeenEmails seen;
+    private final MessageDigest digest = Sha256.newDigest();
+    private final Path path;
+    private final FileChannel file;
+
+    /** The end of the last complete email. */
+    private long complete;
+
+    private long position;
+
+    /** How many bytes of "From " are held back after the quotation signs that start a line; -1 in the rest of a line. */
+    private int matched;
+
+    private boolean isLineEnded;
+
+    MboxBatch(SyncTarget target) throws IOException {
+        this.target = target;
+        stored = target.readCursors(FOLDER_KEY);
+        seen = new SeenEmails(target);
+        path = target.createFile();
+        file = FileChannel.open(path, StandardOpenOption.WRITE);
+    }
+
+    FolderCursor openCursor(String folder, long uidValidity) {
+        return cursors.computeIfAbsent(
+                FOLDER_KEY + folder,
+                key -> new FolderCursor(stored.getOrDefault(key, ""), target.epoch(), uidValidity));
+    }
+
+    boolean isFull() {
+        return complete >= FULL_BYTES;
+    }
+
+    /** Starts an email, and discards one that was not ended. */
+    void beginEmail(Instant received, List<String> labels) {
+        digest.reset();
+        digest.update(StandardCharsets.US_ASCII.encode(received.toString()));
+        position = complete;
+        matched = 0;
+        isLineEnded = true;
+        String list = labels.stream()
+                .map(label -> label.contains(",") ? '"' + label + '"' : label)
+                .collect(Collectors.joining(","));
+        String encoded = list.matches("[\\w ,/.-]*")
+                ? list
+                : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(list.getBytes(StandardCharsets.UTF_8)) + "?=";
+        write(StandardCharsets.US_ASCII.encode(SEPARATOR.format(received) + "\r\nX-Gmail-Labels: " + encoded + "\r\n"));
+    }
+
+    /** Adds a piece of the email, and quotes the lines that could be taken for a separator. */
+    void append(byte[] bytes, int start, int length) {
+        digest.update(bytes, start, length);
+        ByteBuffer out = ByteBuffer.allocate(length + length / FROM.length + 2 * FROM.length);
+        for (int i = start; i < start + length; i++) {
+            byte next = bytes[i];
+            isLineEnded = next == '\n';
+            if (matched < 0 || next != FROM[matched]) {
+                if (matched > 0) {
+                    out.put(FROM, 0, matched);
+                }
+                out.put(next);
+                matched = isLineEnded || (matched == 0 && next == '>') ? 0 : -1;
+            } else if (++matched == FROM.length) {
+                out.put((byte) '>').put(FROM);
+                matched = -1;
+            }
+        }
+        write(out.flip());
+    }
+
+    /** Keeps the email, unless it has been seen. */
+    void endEmail() {
+        write(ByteBuffer.wrap(FROM, 0, Math.max(0, matched)));
+        write(StandardCharsets.US_ASCII.encode(isLineEnded ? "\r\n" : "\r\n\r\n"));
+        if (seen.add(ByteBuffer.wrap(digest.digest()).getLong())) {
+            complete = position;
+        }
+    }
+
+    private void write(ByteBuffer bytes) {
+        try {
+            while (bytes.hasRemaining()) {
+                position += file.write(bytes, position);
+            }
+        } catch (IOException e) {
+            throw SyncFailure.explainStorage(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (file) {
+            file.truncate(complete);
+        }
+        if (complete > 0) {
+            target.importFiles(List.of(new SyncTarget.NamedFile(path, "emails.mbox")));
+        }
+        Map<String, String> changes = new HashMap<>(seen.encodeAdded());
+        cursors.forEach((folder, cursor) -> changes.put(folder, cursor.encode()));
+        changes.entrySet().removeAll(stored.entrySet());
+        target.saveCursors(changes);
+    }
+}
