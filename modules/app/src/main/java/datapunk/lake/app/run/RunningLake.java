@@ -16,6 +16,9 @@ import datapunk.lake.bus.LakeModule;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
+import datapunk.lake.cluster.setup.Secrets;
+import datapunk.lake.connections.ConnectionsConfig;
+import datapunk.lake.connections.ConnectionsModule;
 import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.immich.ImmichModule;
@@ -192,12 +195,20 @@ public final class RunningLake implements AutoCloseable {
                 backends.redisUrl().isEmpty(),
                 new StoreConfig.LocalFiles(
                         DataFolderId.of(config.data()), objects.originals().isPresent()));
+        Path keyFile = config.storage()
+                .cluster()
+                .map(folder -> Secrets.in(folder).findSharedSecret())
+                .orElse(config.data().resolve("connections.key"));
         return List.of(
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new ImmichModule(vertx, bus, backends.databaseUrl(), stores.temporary()),
+                new ConnectionsModule(
+                        vertx,
+                        bus,
+                        new ConnectionsConfig(backends.databaseUrl(), stores, keyFile, config.uploadQuota())),
                 new MediaModule(
                         vertx,
                         bus,

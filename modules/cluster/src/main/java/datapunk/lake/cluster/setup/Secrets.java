@@ -53,6 +53,11 @@ public record Secrets(Path folder) {
         return folder.resolve("ca.key");
     }
 
+    /** Returns a secret that every host has, and that never reaches the database or a backup. */
+    public Path findSharedSecret() {
+        return folder.resolve(Password.PATRONI.fileName());
+    }
+
     /** Reads a password. */
     public String password(Password which) {
         Path file = folder.resolve(which.fileName());

@@ -1,0 +1,155 @@
+package datapunk.lake.connections;
+
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.connections.ConnectionSettings;
+import datapunk.lake.bus.connections.ConnectionStatus;
+import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Statements;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/** Carries out what users ask of their connections. Blocks. Thread-safe. */
+final class ConnectionRequests {
+    private static final int MAX_CONNECTIONS = 50;
+    private static final int TESTS_AT_ONCE = 2;
+    private final ConnectionTable table;
+    private final RemoteSources sources;
+    private final Map<Owner, Semaphore> tests = new ConcurrentHashMap<>();
+
+    ConnectionRequests(ConnectionTable table, RemoteSources sources) {
+        this.table = table;
+        this.sources = sources;
+    }
+
+    ConnectionsApi.ConnectionList list(ConnectionsApi.ListConnections asked) {
+        List<ConnectionStatus> all = table.read(sql -> table.list(sql, asked.owner())).stream()
+                .map(StoredConnection::status)
+                .filter(one -> one.state() != ConnectionStatus.State.REMOVED || one.imports() > 0)
+                .toList();
+        return new ConnectionsApi.ConnectionList(all, Presets.ALL);
+    }
+
+    ConnectionsApi.Folders test(ConnectionsApi.Draft draft) {
+        return new ConnectionsApi.Folders(listFolders(draft.owner(), completeSettings(draft)));
+    }
+
+    ConnectionStatus save(ConnectionsApi.Draft draft) {
+        Owner owner = draft.owner();
+        ConnectionSettings settings = completeSettings(draft);
+        var missing = new ArrayList<>(settings.folders());
+        listFolders(owner, settings).forEach(folder -> missing.remove(folder.id()));
+        if (!missing.isEmpty()) {
+            throw SyncFailure.FOLDER_MISSING.because(
+                    "The server has no folder “" + missing.getFirst() + "”. Test the connection to list its folders.");
+        }
+        UUID id = draft.id().orElseGet(UUID::randomUUID);
+        String secret = table.cipher().encrypt(id, settings);
+        return table.write(sql -> {
+            sql.execute("lock_account", owner.shard());
+            if (draft.id().isEmpty()) {
+                requireNew(table.list(sql, owner), settings);
+            } else {
+                findExisting(sql, owner, id);
+            }
+            sql.update(
+                    "save",
+                    owner.shard(),
+                    id,
+                    settings.kind().name(),
+                    settings.name(),
+                    SettingsValidator.showAddress(settings),
+                    settings.user(),
+                    settings.allowUnencrypted(),
+                    settings.certificate(),
+                    settings.folders().toArray(String[]::new),
+                    settings.since(),
+                    secret,
+                    table.cipher().readKeyId());
+            return findExisting(sql, owner, id).status();
+        });
+    }
+
+    ConnectionStatus pause(ConnectionsApi.Pause asked) {
+        return table.write(sql -> {
+            sql.update("pause", asked.paused(), asked.owner().shard(), asked.id());
+            return findExisting(sql, asked.owner(), asked.id()).status();
+        });
+    }
+
+    ConnectionStatus startSync(ConnectionsApi.StartSync asked) {
+        return table.write(sql -> {
+            sql.update("request", asked.full(), asked.owner().shard(), asked.id());
+            ConnectionStatus status =
+                    findExisting(sql, asked.owner(), asked.id()).status();
+            if (status.state() == ConnectionStatus.State.PAUSED) {
+                throw Fault.user("connection-paused", "This connection is paused. Resume it to sync.")
+                        .exception();
+            }
+            return status;
+        });
+    }
+
+    Done remove(ConnectionsApi.Remove asked) {
+        if (table.write(sql ->
+                        sql.update("remove", asked.keepData(), asked.owner().shard(), asked.id()))
+                == 0) {
+            throw ConnectionTable.UNKNOWN.exception();
+        }
+        return Done.DONE;
+    }
+
+    private StoredConnection findExisting(Statements sql, Owner owner, UUID id) throws SQLException {
+        return Optional.of(table.find(sql, owner, id))
+                .filter(one -> !one.isRemoved())
+                .orElseThrow(ConnectionTable.UNKNOWN::exception);
+    }
+
+    private ConnectionSettings completeSettings(ConnectionsApi.Draft draft) {
+        Optional<StoredConnection> stored =
+                draft.id().map(id -> table.read(sql -> findExisting(sql, draft.owner(), id)));
+        return SettingsValidator.complete(
+                draft.settings(), stored.map(one -> table.cipher().decrypt(one).orElseGet(one::withoutSecrets)));
+    }
+
+    private List<ConnectionsApi.Folder> listFolders(Owner owner, ConnectionSettings settings) {
+        Semaphore permits = tests.computeIfAbsent(owner, _ -> new Semaphore(TESTS_AT_ONCE));
+        if (!permits.tryAcquire()) {
+            throw Fault.user("too-many-connections", "Two connections are being tested. Wait for their results.")
+                    .exception();
+        }
+        try {
+            return sources.listFolders(owner, settings);
+        } finally {
+            permits.release();
+        }
+    }
+
+    private void requireNew(List<StoredConnection> all, ConnectionSettings settings) {
+        if (all.stream().filter(one -> !one.isRemoved()).count() >= MAX_CONNECTIONS) {
+            throw Fault.user("too-many-connections", "An account can have at most " + MAX_CONNECTIONS + " connections.")
+                    .exception();
+        }
+        for (StoredConnection one : all) {
+            ConnectionSettings other = table.cipher().decrypt(one).orElseGet(one::withoutSecrets);
+            if (!one.isRemoved()
+                    && other.kind() == settings.kind()
+                    && other.address().equals(settings.address())
+                    && other.user().equals(settings.user())) {
+                throw Fault.user(
+                                "connection-exists",
+                                "This account is already connected as “" + other.name()
+                                        + "”. Change that connection instead.")
+                        .exception();
+            }
+        }
+    }
+}

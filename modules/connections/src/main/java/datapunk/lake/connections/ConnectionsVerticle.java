@@ -1,0 +1,59 @@
+package datapunk.lake.connections;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.pg.Database;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Answers the calls of {@link ConnectionsApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
+final class ConnectionsVerticle extends VerticleBase {
+    private static final long REQUEST_MILLIS = 45_000;
+    private final Bus bus;
+    private final Database database;
+    private final ConnectionRequests requests;
+    private final SyncScheduler scheduler;
+
+    ConnectionsVerticle(Bus bus, ConnectionsConfig config) {
+        this.bus = bus;
+        database = Database.at(config.databaseUrl());
+        var table = new ConnectionTable(database.writers(2), new SecretCipher(config.keyFile()));
+        var sources = new RemoteSources();
+        requests = new ConnectionRequests(table, sources);
+        scheduler = new SyncScheduler(table, connection -> new SyncRun(connection, table, sources, bus, config));
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(ConnectionsApi.LIST, asked -> runBlocking(() -> requests.list(asked)));
+        bus.answer(ConnectionsApi.TEST, asked -> runBlocking(() -> requests.test(asked)));
+        bus.answer(ConnectionsApi.SAVE, asked -> change(() -> requests.save(asked)));
+        bus.answer(ConnectionsApi.PAUSE, asked -> change(() -> requests.pause(asked)));
+        bus.answer(ConnectionsApi.SYNC, asked -> change(() -> requests.startSync(asked)));
+        bus.answer(ConnectionsApi.REMOVE, asked -> change(() -> requests.remove(asked)));
+        bus.subscribe(AccountApi.UNFENCED, _ -> scheduler.wake());
+        scheduler.start();
+        return Future.succeededFuture();
+    }
+
+    private <T> Future<T> change(Supplier<T> work) {
+        return runBlocking(work).onSuccess(_ -> scheduler.wake());
+    }
+
+    private <T> Future<T> runBlocking(Supplier<T> work) {
+        var result = new CompletableFuture<T>();
+        Thread thread = Thread.ofVirtual()
+                .uncaughtExceptionHandler((_, error) -> result.completeExceptionally(error))
+                .start(() -> result.complete(work.get()));
+        long timer = vertx.setTimer(REQUEST_MILLIS, _ -> thread.interrupt());
+        return Future.fromCompletionStage(result, context).andThen(_ -> vertx.cancelTimer(timer));
+    }
+
+    @Override
+    public Future<?> stop() {
+        return vertx.executeBlocking(scheduler::stop, false).eventually(database::close);
+    }
+}

@@ -1,0 +1,1 @@
+update connection set progress = ?::jsonb where shard_key = ? and id = ?
