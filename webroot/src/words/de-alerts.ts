@@ -130,6 +130,13 @@ export const alerts: typeof english = {
       detail: () => 'Der Cluster hat eine Kopie der Daten weniger.',
       advice: 'Starte den Host oder verbinde ihn wieder.',
     },
+    'connection-failing': {
+      name: 'Verbindung schlägt fehl',
+      when: 'Eine Verbindung schlägt so lange fehl oder braucht ihr Passwort erneut.',
+      title: (f) => (f.member ? `Eine Verbindung von ${f.member} schlägt fehl` : `Die Verbindung ${f.name} schlägt fehl`),
+      detail: () => 'Neue E-Mails, Termine oder Kontakte können fehlen.',
+      advice: 'Das zugehörige Konto sieht die Ursache in den Einstellungen unter Verbindungen.',
+    },
     'shard-unreachable': {
       name: 'Shard nicht erreichbar',
       when: 'Ein anderer Shard ist so lange nicht erreichbar.',

@@ -19,6 +19,7 @@ export interface AlertFacts {
   standby: string
   lag_mb: number
   shard: string
+  member?: string
 }
 
 interface RuleWords {
@@ -132,6 +133,13 @@ const rules: Record<Schemas['AlertRuleName'], RuleWords> = {
     title: (f) => `Host ${f.standby} is not replicating`,
     detail: () => 'The cluster has one copy of the data fewer.',
     advice: 'Start or reconnect the host.',
+  },
+  'connection-failing': {
+    name: 'Connection failing',
+    when: 'A connection has been failing for this long, or needs its password again.',
+    title: (f) => (f.member ? `A connection of ${f.member} is failing` : `The connection ${f.name} is failing`),
+    detail: () => 'New emails, appointments or contacts may be missing.',
+    advice: 'Its account sees the cause in Settings, under Connections.',
   },
   'shard-unreachable': {
     name: 'Shard unreachable',

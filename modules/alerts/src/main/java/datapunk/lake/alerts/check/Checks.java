@@ -16,6 +16,7 @@ public final class Checks {
     private final ConsumerCheck consumers;
     private final ReplicaChecks replicas;
     private final HostChecks host;
+    private final ConnectionCheck connections;
 
     /**
      * Checks of this database and host.
@@ -28,6 +29,7 @@ public final class Checks {
         this.devices = new DeviceChecks(queries, owner);
         this.consumers = new ConsumerCheck(queries);
         this.replicas = new ReplicaChecks(queries);
+        this.connections = new ConnectionCheck(queries, owner);
         this.host = new HostChecks(host);
     }
 
@@ -65,6 +67,7 @@ public final class Checks {
             case CONSUMER_LAGGING -> consumers.lagging(Duration.ofMinutes(threshold));
             case REPLICA_LAGGING -> replicas.lagging(reports, threshold);
             case REPLICA_DOWN -> replicas.down(reports, Duration.ofMinutes(threshold));
+            case CONNECTION_FAILING -> connections.findFailing(Duration.ofHours(threshold));
             case SHARD_UNREACHABLE -> ShardCheck.unreachable(reports, Duration.ofMinutes(threshold));
         };
     }

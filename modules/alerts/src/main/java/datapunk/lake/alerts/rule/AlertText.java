@@ -113,17 +113,24 @@ public final class AlertText {
                         "Derived data is out of date: {consumer}",
                         "Recent data is stored, but has not been processed.",
                         "Look for event=consumer-failed in the log, and restart the lake. For details, run: {lake} status");
-            default -> peerTemplate(rule);
+            default -> peerTemplate(rule, facts);
         };
     }
 
-    private static Text peerTemplate(Rule rule) {
+    private static Text peerTemplate(Rule rule, AlertParameters facts) {
         return switch (rule) {
             case REPLICA_LAGGING ->
                 new Text(
                         "Standby {standby} is lagging",
                         "It is {lag_mb} MB behind the primary.",
                         "Check its disk, load and network.");
+            case CONNECTION_FAILING ->
+                new Text(
+                        facts.texts().containsKey("member")
+                                ? "A connection of {member} is failing"
+                                : "The connection {name} is failing",
+                        "New emails, appointments or contacts may be missing.",
+                        "Its account sees the cause in Settings, under Connections.");
             case SHARD_UNREACHABLE ->
                 new Text(
                         "Shard {shard} is unreachable",

@@ -23,7 +23,8 @@ public enum Rule {
     CONSUMER_LAGGING("minutes", 60, 1, 10_080, "The map, timeline or charts are %s behind the data."),
     REPLICA_LAGGING("MB", 256, 1, 1_000_000, "A standby has been at least %s behind for 5 minutes."),
     REPLICA_DOWN("minutes", 5, 0, 1440, "A cluster host has not been replicating for %s."),
-    SHARD_UNREACHABLE("minutes", 2, 0, 1440, "Another shard has been unreachable for %s.");
+    SHARD_UNREACHABLE("minutes", 2, 0, 1440, "Another shard has been unreachable for %s."),
+    CONNECTION_FAILING("hours", 6, 0, 720, "A connection has been failing for %s, or needs its password again.");
 
     private final String unit;
     private final long standard;
