@@ -294,11 +294,6 @@
         <version>${angus.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.eclipse.angus</groupId>
-        <artifactId>gimap</artifactId>
-        <version>${angus.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient.version}</version>

@@ -40,10 +40,6 @@
       <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.angus</groupId>
-      <artifactId>gimap</artifactId>
-    </dependency>
-    <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-testkit</artifactId>
       <scope>test</scope>
