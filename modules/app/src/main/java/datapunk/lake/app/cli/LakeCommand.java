@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.accounts.PasswordCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.audit.AuditCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
+import datapunk.lake.app.cli.connections.ConnectionsCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
 import datapunk.lake.app.cli.diagnostics.ProfileCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine.ScopeType;
             ImportCommand.class,
             ImportsCommand.class,
             WatchCommand.class,
+            ConnectionsCommand.class,
             ImmichCommand.class,
             DevicesCommand.class,
             GeofencesCommand.class,

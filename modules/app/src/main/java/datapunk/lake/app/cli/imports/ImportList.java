@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -25,11 +26,14 @@ final class ImportList {
 
     private ImportList() {}
 
-    /** The lines of the list. @param found all imports as the API answers them */
+    /** The lines of the imports that no connection fetched. @param found all imports as the API answers them */
     static List<String> lines(JsonObject found) {
         List<JsonObject> archives = objects(found.getJsonArray("archives", new JsonArray()));
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (JsonObject one : objects(found.getJsonArray("imports"))) {
+            if (one.containsKey("connection")) {
+                continue;
+            }
             Optional<JsonObject> archive = archives.stream()
                     .filter(a -> a.getJsonArray("imports").contains(one.getString("id")))
                     .findFirst();
@@ -40,6 +44,27 @@ final class ImportList {
                     .add((archive.isPresent() ? "  " : "") + line(one));
         }
         return groups.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Lists the first imports of a connection beneath its name. */
+    static List<String> describeSyncs(JsonObject connection, JsonArray imports, int offset, int limit) {
+        String id = connection.getString("id");
+        long total = connection.getLong("imports");
+        List<String> lines = objects(imports).stream()
+                .filter(one -> id.equals(one.getString("connection")))
+                .limit(limit)
+                .map(one -> "  " + line(one))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (lines.isEmpty()) {
+            return lines;
+        }
+        if (offset + lines.size() < total) {
+            lines.add("  Older ones: "
+                    + CommandName.with("imports --connection " + ImportIds.abbreviated(id) + " --offset "
+                            + (offset + lines.size())));
+        }
+        lines.addFirst("Connection " + connection.getString("name") + ", " + TextFormat.number(total, "import"));
+        return lines;
     }
 
     private static List<JsonObject> objects(JsonArray array) {

@@ -1,7 +1,9 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.ConnectionRequests;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.Terminal;
@@ -19,6 +21,8 @@ import picocli.CommandLine.Parameters;
 /** Lists imports, or shows the ledger of one. */
 @Command(name = "imports", description = "List all imports, or show the report and rejected records of one.")
 public final class ImportsCommand implements Callable<Integer> {
+    private static final int NEWEST_SYNCS = 3;
+
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
@@ -34,11 +38,24 @@ public final class ImportsCommand implements Callable<Integer> {
             description = "Show at most N rejected records. Default: ${DEFAULT-VALUE}.")
     private int rejects = 20;
 
+    @Option(names = "--connection", paramLabel = "NAME", description = "List 100 imports of this connection.")
+    private @Nullable String connection;
+
+    @Option(names = "--offset", paramLabel = "N", description = "With --connection, skip its N newest imports.")
+    private int offset;
+
     @Override
     public Integer call() {
+        if (connection == null ? offset != 0 : id != null) {
+            throw new CommandException("Use --connection without an ID, and --offset only with --connection.");
+        }
         try (var lake = options.requireRunning()) {
             if (id == null) {
-                list(lake.importList(), lake.rereadable());
+                var requests = new ConnectionRequests(lake);
+                JsonObject found = connection == null
+                        ? lake.importList()
+                        : requests.listImports(requests.find(connection).getString("id"), offset);
+                list(found, lake.rereadable(), requests);
             } else {
                 String found = ImportIds.find(lake, id);
                 show(lake.ledger(found), lake.rejects(found, Math.max(1, rejects)));
@@ -47,7 +64,7 @@ public final class ImportsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void list(JsonObject found, JsonObject rereadable) {
+    private void list(JsonObject found, JsonObject rereadable, ConnectionRequests requests) {
         Terminal out = options.terminal();
         JsonArray imports = found.getJsonArray("imports");
         JsonObject originals = found.getJsonObject("originals");
@@ -61,9 +78,18 @@ public final class ImportsCommand implements Callable<Integer> {
             return;
         }
         if (imports.isEmpty()) {
-            out.say("No imports yet. Start with: " + CommandName.with("import FILE"));
+            out.say(
+                    connection != null
+                            ? "No imports found."
+                            : "No imports yet. Start with: " + CommandName.with("import FILE"));
         }
         ImportList.lines(found).forEach(out::say);
+        if (imports.stream().anyMatch(one -> ((JsonObject) one).containsKey("connection"))) {
+            int limit = connection == null ? NEWEST_SYNCS : imports.size();
+            requests.list("connections")
+                    .forEach(one -> ImportList.describeSyncs(one, imports, offset, limit)
+                            .forEach(out::say));
+        }
         if (originals.getLong("files") > 0) {
             out.say("");
             out.say("Originals kept: " + TextFormat.number(originals.getLong("files"), "uploaded file") + ", "

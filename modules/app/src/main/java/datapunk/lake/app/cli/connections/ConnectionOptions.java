@@ -1,0 +1,127 @@
+package datapunk.lake.app.cli.connections;
+
+import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.ConnectionRequests;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The settings of a connection. Secrets are never options, because other users can see a process's arguments. */
+final class ConnectionOptions {
+    private static final List<String> SERVER_FIELDS = List.of("address", "user", "allowUnencrypted", "certificate");
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The name of the connection.")
+    @Nullable
+    String name;
+
+    @Option(names = "--preset", paramLabel = "PROVIDER", description = "Use the server of a provider, such as gmail.")
+    @Nullable
+    String preset;
+
+    @Option(names = "--address", paramLabel = "ADDRESS", description = "The server's host name or URL. Not for ics.")
+    @Nullable
+    String address;
+
+    @Option(names = "--user", paramLabel = "USER", description = "The user name on the server.")
+    @Nullable
+    String user;
+
+    @Option(names = "--folder", paramLabel = "ID", description = "Sync only this folder, as test lists it. Repeatable.")
+    @Nullable
+    List<String> folders;
+
+    @Option(names = "--since", paramLabel = "YYYY-MM-DD", description = "Fetch only emails from this day on.")
+    @Nullable
+    String since;
+
+    @Option(names = "--certificate", paramLabel = "FILE", description = "Trust only the certificates in this PEM file.")
+    @Nullable
+    String certificate;
+
+    @Option(names = "--allow-unencrypted", negatable = true, description = "Send the secret even without TLS.")
+    @Nullable
+    Boolean allowUnencrypted;
+
+    @Option(names = "--new-secret", description = "Ask for the secret instead of using the stored one.")
+    boolean newSecret;
+
+    /** Applies the options to a connection, or to just a kind, and asks for the secrets that are needed. */
+    JsonObject readSettings(JsonObject old, ConnectionRequests lake, GlobalOptions options) {
+        String kind = old.getString("kind");
+        boolean isIcs = kind.equals("ics");
+        var settings = new JsonObject()
+                .put("kind", kind)
+                .put("name", name == null ? old.getString("name") : name)
+                .put("address", chooseAddress(old, lake))
+                .put("user", user == null ? old.getString("user", "") : user)
+                .put("allowUnencrypted", allowUnencrypted == null ? old.getValue("allowUnencrypted") : allowUnencrypted)
+                .put("certificate", certificate == null ? old.getString("certificate") : readFile(certificate))
+                .put(
+                        "folders",
+                        folders == null
+                                ? old.getValue("folders")
+                                : folders.stream().filter(id -> !id.isEmpty()).toList())
+                .put("since", since == null ? old.getString("since") : since.isEmpty() ? null : since);
+        boolean asks = newSecret
+                || needsSecret(old)
+                || SERVER_FIELDS.stream()
+                        .anyMatch(field -> !Objects.equals(old.getValue(field), settings.getValue(field)));
+        if (isIcs) {
+            settings.put("address", asks ? readSecret(options, "calendar's address") : "");
+        }
+        if (asks && !settings.getString("user").isEmpty()) {
+            settings.put("password", readSecret(options, "password"));
+        }
+        return settings;
+    }
+
+    static boolean needsSecret(JsonObject connection) {
+        return connection.getValue("problem") instanceof JsonObject problem
+                && problem.getString("code").matches("secret-needed|sign-in-refused");
+    }
+
+    private String chooseAddress(JsonObject old, ConnectionRequests lake) {
+        String kind = old.getString("kind");
+        if (kind.equals("ics")) {
+            if (address != null || preset != null) {
+                throw new CommandException("An ICS address is a secret. Enter it at the prompt, not as an option.");
+            }
+        } else if (preset == null ? address == null && !old.containsKey("id") : address != null) {
+            throw new CommandException("Use either --address or --preset.");
+        }
+        if (preset == null) {
+            return address == null ? old.getString("address", "") : address;
+        }
+        var servers = new TreeMap<String, String>();
+        lake.list("presets").stream()
+                .filter(one -> kind.equals(one.getString("kind")))
+                .forEach(one -> servers.put(one.getString("id"), one.getString("address")));
+        return Optional.ofNullable(servers.get(preset))
+                .orElseThrow(() -> new CommandException(
+                        "The presets for " + kind + " are " + String.join(", ", servers.keySet()) + "."));
+    }
+
+    private static String readSecret(GlobalOptions options, String name) {
+        String secret = options.readSecret("Enter the " + name + ": ");
+        if (secret.isEmpty()) {
+            throw new CommandException("Enter the " + name + " at the prompt, or as a line on standard input.");
+        }
+        return secret;
+    }
+
+    private static String readFile(String file) {
+        try {
+            return file.isEmpty() ? "" : Files.readString(Path.of(file));
+        } catch (IOException _) {
+            throw new CommandException("Cannot read " + file + " as a PEM file.");
+        }
+    }
+}
