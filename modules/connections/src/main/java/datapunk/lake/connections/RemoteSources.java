@@ -5,6 +5,8 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionSettings.Kind;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.connections.dav.DavSource;
+import datapunk.lake.connections.dav.IcsSource;
 import datapunk.lake.connections.imap.ImapSource;
 import datapunk.lake.connections.source.RemoteAccount;
 import datapunk.lake.connections.source.RemoteSource;
@@ -27,6 +29,9 @@ final class RemoteSources {
 
     RemoteSources() {
         sources.put(Kind.IMAP, new ImapSource());
+        sources.put(Kind.ICS, new IcsSource());
+        sources.put(Kind.CALDAV, DavSource.CALDAV);
+        sources.put(Kind.CARDDAV, DavSource.CARDDAV);
     }
 
     private interface Request<T> {

@@ -4,9 +4,11 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Set;
 
 /** Reads calendars (iCalendar), event by event. A rule that repeats an event is kept, but not followed. */
@@ -52,5 +54,10 @@ public final class CalendarReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         new CalendarWalk(content.options(), sink).read(content.bytes());
+    }
+
+    /** Reads a calendar that is not part of an import. */
+    public static void readStream(InputStream in, Sink sink) throws IOException {
+        new CalendarWalk(ReadOptions.NONE, sink).read(in);
     }
 }

@@ -1,0 +1,246 @@
+package datapunk.lake.connections.dav;
+
+import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.connections.source.SyncTarget;
+import datapunk.lake.connections.source.SyncTarget.NamedFile;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.hash.Hash64;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what has changed since the last sync into one import. The cursor {@code part:SERIES/OCCURRENCE} has the
+ * revision that was imported last, and its place in a kept original, from which a cancelled copy can be made.
+ */
+final class ChangeSet {
+    private static final String PREFIX = "part:";
+    private static final String GONE = "-";
+
+    private final SyncTarget target;
+    private final long now = Instant.now().getEpochSecond();
+    private final Map<String, Stored> known = new HashMap<>();
+    private final Map<PartWriter, Map<String, Stored>> written = new LinkedHashMap<>();
+    private final Map<String, Stored> gone = new HashMap<>();
+    private @Nullable PartWriter writer;
+    private String name = "";
+    private int added;
+    private boolean lacksOriginal;
+
+    /** The value of a cursor. The position is -1 for a card, which is never cancelled. */
+    private record Stored(int epoch, Revision revision, long position, String original) {
+        static Stored parse(String text) {
+            String[] fields = text.split(" ", 7);
+            var revision = new Revision(
+                    fields[1], Integer.parseInt(fields[2]), Long.parseLong(fields[3]), Long.parseLong(fields[4]));
+            return new Stored(Integer.parseInt(fields[0]), revision, Long.parseLong(fields[5]), fields[6].intern());
+        }
+
+        String format(String key) {
+            return epoch + " " + revision.content() + " " + revision.start() + " " + revision.sequence() + " "
+                    + revision.modified() + " " + position + " " + key;
+        }
+    }
+
+    ChangeSet(SyncTarget target) {
+        this.target = target;
+        target.readCursors(PREFIX)
+                .forEach((key, value) -> known.put(key.substring(PREFIX.length()), Stored.parse(value)));
+    }
+
+    /** Each collection needs its own file, because the lake shows all appointments that share a UID within a file. */
+    void startFile(String collection) {
+        name = collection;
+        writer = null;
+    }
+
+    /** Adds the news in a resource, and returns the keys of all its parts. */
+    Set<String> addResource(Path file) throws IOException {
+        Map<String, Part> parts = readParts(file);
+        writeChanged(file, parts);
+        return parts.keySet();
+    }
+
+    /** Adds the news in a whole calendar. */
+    void addFeed(Path file, Predicate<ItemRecord> isCancelled) throws IOException {
+        Map<String, Part> parts = readParts(file);
+        // Some feeds invent UIDs for every request, so a new part takes the key of a vanished one with its content.
+        Map<String, List<String>> vanished = new HashMap<>();
+        known.forEach((key, stored) -> {
+            if (!parts.containsKey(key)) {
+                vanished.computeIfAbsent(stored.revision().content(), _ -> new ArrayList<>())
+                        .add(key);
+            }
+        });
+        Map<String, Part> matched = new LinkedHashMap<>();
+        parts.forEach((key, part) -> {
+            List<String> same = vanished.getOrDefault(part.revision().content(), List.of());
+            matched.put(known.containsKey(key) || same.isEmpty() ? key : same.removeLast(), part);
+        });
+        writeChanged(file, matched);
+        cancel(vanished.values().stream().flatMap(List::stream).toList(), matched.keySet(), isCancelled);
+    }
+
+    private Map<String, Part> readParts(Path file) throws IOException {
+        List<Part> parts = PartReader.read(file, _ -> true);
+        Map<String, Integer> uses = new HashMap<>();
+        Map<String, Long> exceptions = new HashMap<>();
+        for (Part part : parts) {
+            uses.merge(part.series() + "/" + part.occurrence(), 1, Integer::sum);
+            if (!part.occurrence().isEmpty()) {
+                exceptions.merge(part.series(), Hash64.of(part.occurrence()), Long::sum);
+            }
+        }
+        Map<String, Part> byKey = new LinkedHashMap<>();
+        for (Part part : parts) {
+            String key = part.series() + "/" + part.occurrence();
+            Revision own = part.revision();
+            // The lake drops a changed occurrence only if a new version of its series comes without it.
+            long others = part.occurrence().isEmpty() ? exceptions.getOrDefault(part.series(), 0L) : 0;
+            String context = name.isEmpty() || part.isCard() ? "" : name + own.sequence();
+            Revision revision = own.withContent(Part.hash(own.content() + others + context));
+            byKey.put(
+                    uses.getOrDefault(key, 0) > 1 ? key + "+" + own.content() : key,
+                    new Part(part.series(), part.occurrence(), revision, part.range(), part.header()));
+        }
+        return byKey;
+    }
+
+    /** A series is always written with all its changed occurrences. */
+    private void writeChanged(Path file, Map<String, Part> parts) throws IOException {
+        Set<String> changed = new HashSet<>();
+        parts.forEach((key, part) -> {
+            Stored stored = known.get(key);
+            if (stored == null) {
+                Part.checkCount(known.size() + ++added);
+            }
+            if (stored == null
+                    || stored.epoch() != target.epoch()
+                    || !stored.revision().content().equals(part.revision().content())) {
+                changed.add(part.series());
+            }
+        });
+        try (var source = new RandomAccessFile(file.toFile(), "r")) {
+            for (var entry : parts.entrySet()) {
+                Part part = entry.getValue();
+                if (changed.contains(part.series())) {
+                    write(entry.getKey(), part, source, part.revision());
+                }
+            }
+        }
+    }
+
+    private void write(String key, Part part, RandomAccessFile source, Revision own) throws IOException {
+        if (writer == null) {
+            writer = new PartWriter(target.createFile(), name);
+        }
+        Stored earlier = known.get(key);
+        Revision revision = earlier == null ? own : own.placeAfter(earlier.revision(), now);
+        long position = writer.write(part, source, revision, own.content().equals(GONE));
+        written.computeIfAbsent(writer, _ -> new HashMap<>())
+                .put(key, new Stored(target.epoch(), revision, part.isCard() ? -1 : position, ""));
+    }
+
+    /** Adds cancelled copies of vanished appointments. Tasks, notes and cards stay as they are. */
+    void cancel(Collection<String> vanished, Set<String> present, Predicate<ItemRecord> isCancelled)
+            throws IOException {
+        // If appointments share a UID, a change cannot be told from a deletion, so none of them is cancelled.
+        Set<String> remaining =
+                present.stream().map(key -> key.split("\\+", 2)[0]).collect(Collectors.toSet());
+        Map<String, Map<Long, String>> byOriginal = new HashMap<>();
+        for (String key : vanished) {
+            Stored stored = known.get(key);
+            if (stored != null
+                    && stored.position() >= 0
+                    && !stored.revision().content().equals(GONE)) {
+                gone.put(key, new Stored(stored.epoch(), stored.revision().withContent(GONE), 0, ""));
+                if (!remaining.contains(key.split("\\+", 2)[0])
+                        && !remaining.contains(key.substring(0, key.indexOf('/') + 1))) {
+                    byOriginal
+                            .computeIfAbsent(stored.original(), _ -> new HashMap<>())
+                            .put(stored.position(), key);
+                }
+            }
+        }
+        if (!name.isEmpty()) {
+            startFile("");
+        }
+        Path copy = target.createFile();
+        for (var entry : byOriginal.entrySet()) {
+            Optional<InputStream> original = target.openOriginal(entry.getKey());
+            lacksOriginal |= original.isEmpty();
+            if (original.isPresent()) {
+                try (InputStream in = original.get();
+                        OutputStream out = Files.newOutputStream(copy)) {
+                    in.transferTo(out);
+                }
+                writeCancelled(copy, entry.getValue(), isCancelled);
+            }
+        }
+    }
+
+    private void writeCancelled(Path original, Map<Long, String> keys, Predicate<ItemRecord> isCancelled)
+            throws IOException {
+        List<Part> parts = PartReader.read(original, keys::containsKey);
+        Set<String> series = new HashSet<>();
+        parts.sort(Comparator.comparing(Part::occurrence));
+        try (var source = new RandomAccessFile(original.toFile(), "r")) {
+            for (Part part : parts) {
+                List<ItemRecord> items = PartReader.readItems(
+                        part.readHeader(source) + part.range().read(source));
+                boolean followsSeries = !part.occurrence().isEmpty() && series.contains(part.series());
+                if (followsSeries
+                        || items.stream()
+                                .anyMatch(item -> item.kind() == ObservationKind.EVENT && isCancelled.test(item))) {
+                    String key = Objects.requireNonNull(keys.get(part.range().from()));
+                    write(key, part, source, part.revision().withContent(GONE));
+                    if (part.occurrence().isEmpty()) {
+                        series.add(part.series());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Imports the news, if there are any, and then saves its cursors together with the given ones. */
+    void commit(Map<String, String> cursors) throws IOException {
+        known.clear();
+        gone.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format("")));
+        List<NamedFile> files = new ArrayList<>();
+        for (PartWriter file : written.keySet()) {
+            files.add(file.finish());
+        }
+        if (!files.isEmpty()) {
+            Iterator<String> originals = target.importFiles(files).iterator();
+            for (Map<String, Stored> parts : written.values()) {
+                String original = originals.next();
+                parts.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format(original)));
+            }
+        }
+        target.saveCursors(cursors);
+        if (lacksOriginal) {
+            throw SyncFailure.SYNC_NOT_STORED.because(
+                    "An appointment is gone from the server, but was not marked as cancelled, because the file of an earlier sync has been deleted. Everything else was synced.");
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package datapunk.lake.connections.dav;
+
+import datapunk.lake.connections.dav.DavClient.DavCollection;
+import datapunk.lake.connections.dav.DavClient.Listing;
+import datapunk.lake.connections.dav.DavClient.Resource;
+import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.connections.source.SyncTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One sync of several collections. The cursor {@code token:COLLECTION} has a sync token, and {@code
+ * resource:COLLECTION:PATH} has an ETag and the keys of the resource's parts. Both values start with the epoch.
+ */
+final class DavSync {
+    private static final int BATCH_SIZE = 100;
+
+    private final DavClient client;
+    private final SyncTarget target;
+    private final ChangeSet changes;
+    private final Path download;
+    private final String epoch;
+    private final Map<String, String> cursors = new HashMap<>();
+    private final Set<String> before = new HashSet<>();
+    private final Set<String> after = new HashSet<>();
+    private final List<String> problems = new ArrayList<>();
+
+    DavSync(DavClient client, SyncTarget target) throws IOException {
+        this.client = client;
+        this.target = target;
+        this.changes = new ChangeSet(target);
+        this.download = target.createFile();
+        this.epoch = target.epoch() + ":";
+    }
+
+    void run(List<DavCollection> collections) throws IOException {
+        for (DavCollection collection : collections) {
+            Map<String, String> known = target.readCursors(toPrefix(collection));
+            try {
+                sync(collection, known);
+            } catch (BadResponseException e) {
+                problems.add("\"" + collection.name() + "\" could not be listed. " + e.getMessage());
+            }
+            known.forEach((key, value) ->
+                    Stream.of(value.split(" ", -1)).skip(1).forEach((cursors.containsKey(key) ? before : after)::add));
+        }
+        before.removeAll(after); // An appointment that has moved is still in another resource.
+        changes.cancel(before, after, _ -> true);
+        changes.commit(cursors);
+        if (!problems.isEmpty()) {
+            String more = problems.size() == 1 ? "" : " There were " + problems.size() + " problems in all.";
+            throw SyncFailure.SERVER_FAILED.because(problems.getFirst() + more + " Everything else was synced.");
+        }
+    }
+
+    private static String toPrefix(DavCollection collection) {
+        return "resource:" + Part.hash(collection.id()) + ":";
+    }
+
+    private void sync(DavCollection collection, Map<String, String> known) throws IOException {
+        target.reportProgress(collection.name(), 0, 0);
+        String prefix = toPrefix(collection);
+        String tokenKey = "token:" + Part.hash(collection.id());
+        String token = target.readCursors(tokenKey).getOrDefault(tokenKey, "");
+        Listing listing = client.list(collection.url(), token.startsWith(epoch) ? token.substring(epoch.length()) : "");
+        Map<String, Resource> present = listing.present();
+        for (String key : known.keySet()) {
+            String id = key.substring(prefix.length());
+            if (!present.containsKey(id)
+                    && (listing.isComplete() || listing.deleted().contains(id))) {
+                cursors.put(key, "");
+            }
+        }
+        List<Resource> wanted = new ArrayList<>();
+        present.forEach((id, resource) -> {
+            if (resource.tag().isEmpty() || !known.getOrDefault(prefix + id, "").startsWith(epoch + resource.tag())) {
+                wanted.add(resource);
+            }
+        });
+        int earlierProblems = problems.size();
+        changes.startFile(collection.name());
+        for (int done = 0; done < wanted.size(); done += BATCH_SIZE) {
+            target.reportProgress(collection.name(), done, wanted.size());
+            fetch(collection, wanted.subList(done, Math.min(wanted.size(), done + BATCH_SIZE)));
+        }
+        // With the old token, the next sync tries the failed resources again and skips the others by their ETags.
+        if (problems.size() == earlierProblems) {
+            cursors.put(tokenKey, epoch + listing.token());
+        }
+    }
+
+    private void fetch(DavCollection collection, List<Resource> batch) throws IOException {
+        for (Resource resource : fetchTogether(collection, batch)) {
+            try {
+                client.http().download(URI.create(resource.url()), download);
+                addDownload(collection, resource);
+            } catch (BadResponseException e) {
+                problems.add("An entry of \"" + collection.name() + "\" could not be read. " + e.getMessage());
+            }
+        }
+    }
+
+    /** Returns the resources that are left, because one that is damaged or large can spoil the whole response. */
+    private Collection<Resource> fetchTogether(DavCollection collection, List<Resource> batch) throws IOException {
+        Map<String, Resource> left = new HashMap<>();
+        batch.forEach(resource -> left.put(URI.create(resource.url()).getPath(), resource));
+        try {
+            client.fetch(collection.url(), batch, response -> {
+                String path = response.url().getPath();
+                String data = response.text("prop/" + client.protocol().data());
+                Resource resource = left.get(path);
+                if (resource != null && !data.isEmpty()) {
+                    Files.writeString(download, data);
+                    addDownload(collection, resource);
+                    left.remove(path);
+                }
+            });
+            return left.values();
+        } catch (BadResponseException _) {
+            return left.values();
+        }
+    }
+
+    private void addDownload(DavCollection collection, Resource resource) throws IOException {
+        Set<String> keys = changes.addResource(download);
+        after.addAll(keys);
+        String id = Part.hash(URI.create(resource.url()).getPath());
+        cursors.put(toPrefix(collection) + id, epoch + resource.tag() + " " + String.join(" ", keys));
+    }
+}

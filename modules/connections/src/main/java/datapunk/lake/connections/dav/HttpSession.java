@@ -1,0 +1,217 @@
+package datapunk.lake.connections.dav;
+
+import datapunk.lake.connections.source.RemoteAccount;
+import datapunk.lake.connections.source.SyncFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.client5.http.psl.PublicSuffixMatcherLoader;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.HttpsSupport;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+
+/** The requests of one test or sync. It follows redirects itself, so that every step obeys the rules of the account. */
+final class HttpSession implements AutoCloseable {
+    static final Duration TEST_LIMIT = Duration.ofSeconds(90);
+    static final Duration SYNC_LIMIT = Duration.ofMinutes(30);
+    private static final int MAX_REDIRECTS = 5;
+    private static final int MAX_MEGABYTES = 200;
+    private static final Pattern UNESCAPED =
+            Pattern.compile("[ \"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|(?<!//)\\[|](?![:/])");
+
+    private final RemoteAccount account;
+    private final CloseableHttpClient client;
+    private final long deadline;
+
+    /** Reads a successful response, which came from this URL. */
+    interface BodyReader<T> {
+        T read(URI url, InputStream body) throws IOException;
+    }
+
+    HttpSession(RemoteAccount account, Duration limit) throws IOException {
+        this.account = account;
+        this.deadline = System.nanoTime() + limit.toNanos();
+        var resolver = new SystemDefaultDnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) throws UnknownHostException {
+                return account.resolve(host).toArray(InetAddress[]::new);
+            }
+        };
+        var headers = Http1Config.custom().setMaxLineLength(32_768).setMaxHeaderCount(200);
+        var timeouts = ConnectionConfig.custom()
+                .setConnectTimeout(10, TimeUnit.SECONDS)
+                .setSocketTimeout(2, TimeUnit.MINUTES);
+        var connections = PoolingHttpClientConnectionManagerBuilder.create()
+                .setDnsResolver(resolver)
+                .setTlsSocketStrategy(createTls(account))
+                .setConnectionFactory(new ManagedHttpClientConnectionFactory(headers.build(), null, null))
+                .setDefaultConnectionConfig(timeouts.build());
+        this.client = HttpClients.custom()
+                .setConnectionManager(connections.build())
+                .setRoutePlanner(new DefaultRoutePlanner(null)) // A proxy would resolve the name again.
+                .setDefaultRequestConfig(RequestConfig.custom()
+                        .setProtocolUpgradeEnabled(false)
+                        .setAuthenticationEnabled(false)
+                        .build())
+                .setUserAgent("Datapunk-Lake")
+                .disableRedirectHandling()
+                .disableAutomaticRetries()
+                .disableCookieManagement()
+                .disableContentCompression()
+                .build();
+    }
+
+    private static DefaultClientTlsStrategy createTls(RemoteAccount account) throws SSLException {
+        try {
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, account.loadTrust().getTrustManagers(), null);
+            return new DefaultClientTlsStrategy(
+                    context, HostnameVerificationPolicy.BOTH, HttpsSupport.getDefaultHostnameVerifier());
+        } catch (GeneralSecurityException e) {
+            throw new SSLException(e);
+        }
+    }
+
+    /** Resolves a link, also one in which the server has not escaped everything. */
+    static URI resolve(URI base, String link) throws BadResponseException {
+        try {
+            URI url = base.resolve(new URI(UNESCAPED
+                    .matcher(link)
+                    .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)))));
+            if (url.getHost() == null
+                    || url.getPort() > 65_535
+                    || !url.toString().matches("https?://[^@/]+(/.{0,4000})?")) {
+                throw new BadResponseException("The server refers to an address that cannot be used.");
+            }
+            return URI.create(url.toASCIIString());
+        } catch (URISyntaxException _) {
+            throw new BadResponseException("The server refers to an invalid address.");
+        }
+    }
+
+    /** The password goes to the server that the user named and, with TLS, to the other hosts of its registered domain. */
+    static boolean sharesPassword(URI named, URI url) {
+        String host = url.getHost().toLowerCase(Locale.ROOT);
+        boolean isEncrypted = url.getScheme().equals("https");
+        if (host.equalsIgnoreCase(named.getHost())) {
+            return isEncrypted || url.getPort() == named.getPort();
+        }
+        var suffixes = PublicSuffixMatcherLoader.getDefault();
+        String domain = host.matches(".*\\.[a-z][\\w-]*") ? suffixes.getDomainRoot(host) : null;
+        return isEncrypted
+                && domain != null
+                && domain.contains(".")
+                && domain.equals(suffixes.getDomainRoot(named.getHost()));
+    }
+
+    void download(URI url, Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            send("GET", url, 0, "", (_, body) -> body.transferTo(out));
+        }
+    }
+
+    <T> T send(String method, URI first, int depth, String xml, BodyReader<T> reader) throws IOException {
+        URI url = first;
+        for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+            HttpUriRequestBase request = createRequest(method, url, depth, xml);
+            var ended = new CompletableFuture<Boolean>();
+            var _ = ended.completeOnTimeout(true, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .thenRun(request::cancel);
+            try {
+                ClassicHttpResponse response = client.executeOpen(null, request, null);
+                if (response.getCode() / 100 != 3 || !response.containsHeader("Location")) {
+                    return reader.read(url, openBody(url, response));
+                }
+                url = resolve(url, readHeader(response, "Location"));
+            } catch (IOException | IllegalStateException e) {
+                if (ended.isDone()) {
+                    throw SyncFailure.SERVER_UNREACHABLE.because("The server took too long to respond.");
+                }
+                throw e;
+            } finally {
+                ended.complete(true); // This drops an unread body, whereas closing the response would read all of it.
+            }
+        }
+        throw new BadResponseException("The server redirects more than " + MAX_REDIRECTS + " times.");
+    }
+
+    private HttpUriRequestBase createRequest(String method, URI url, int depth, String xml) {
+        if (!url.getScheme().equals("https")) {
+            account.requireUnencryptedAllowed();
+        }
+        var request = new HttpUriRequestBase(method, URI.create(url.toASCIIString()));
+        request.setHeader("Accept", "*/*");
+        request.setHeader("Accept-Encoding", "gzip");
+        String secret = account.settings().user() + ":" + account.settings().password();
+        if (!secret.equals(":") && sharesPassword(account.url(), url)) {
+            byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
+            request.setHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
+        }
+        if (!xml.isEmpty()) {
+            request.setHeader("Depth", depth);
+            request.setEntity(
+                    new StringEntity("<?xml version=\"1.0\" encoding=\"utf-8\"?>" + xml, ContentType.APPLICATION_XML));
+        }
+        return request;
+    }
+
+    private InputStream openBody(URI url, ClassicHttpResponse response) throws IOException {
+        int status = response.getCode();
+        if (status == 401 && !sharesPassword(account.url(), url)) {
+            throw SyncFailure.SERVER_FAILED.because("The server refers to " + url.getAuthority()
+                    + ", which was not given your password. If you trust it, use its address instead.");
+        } else if (status == 401) {
+            boolean wantsDigest = readHeader(response, "WWW-Authenticate").startsWith("Digest");
+            throw SyncFailure.SIGN_IN_REFUSED.because(
+                    wantsDigest
+                            ? "The server asks for Digest authentication, but only Basic is supported."
+                            : "The server refused the user name or password. You may need an app password.");
+        } else if (status == 429 || status == 503) {
+            throw new BadResponseException(status).toFailure(); // A busy server gets no further requests.
+        } else if (status != 200 && status != 207) {
+            throw new BadResponseException(status);
+        }
+        InputStream body = response.getEntity().getContent();
+        boolean isCompressed = readHeader(response, "Content-Encoding").equalsIgnoreCase("gzip");
+        return new LimitedStream(isCompressed ? new GZIPInputStream(body) : body, MAX_MEGABYTES);
+    }
+
+    private static String readHeader(ClassicHttpResponse response, String name) {
+        return response.containsHeader(name) ? response.getFirstHeader(name).getValue() : "";
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+    }
+}
