@@ -111,7 +111,8 @@ export const takeBack = (id: string) => send(`/api/corrections/${id}`, { method:
 /** Takes back a correction and those that were saved together with it. */
 export const takeBackBatch = (id: string) => send(`/api/corrections/${id}?batch=true`, { method: 'DELETE' })
 
-export const imports = () => getJson<ImportList>('/api/imports')
+/** Leaves out the imports of connections. */
+export const imports = () => getJson<ImportList>('/api/imports?limit=0')
 /** The imports with files that this version of the lake may read better. */
 export const rereadable = () => getJson<Rereadable>('/api/imports/rereadable')
 /** @param kinds what was left out or removed and is wanted now */

@@ -3,22 +3,22 @@
   import { importRows, type ImportRow, partsText } from '../logic/archives'
   import { date } from '../words/format'
   import { foundText, problemOf } from '../logic/handover'
-  import type { FoldedImport } from '../logic/ledger'
+  import { type FoldedImport, hasEnded } from '../logic/ledger'
   import { imports } from '../state/imports.svelte'
   import { w } from '../words'
   import Account from './Account.svelte'
 
   /** A quiet list of what was read earlier; each opens to its account. `selected`: the id of the import that is open at first. */
-  let { list, selected }: { list: FoldedImport[]; selected: string | undefined } = $props()
+  let { list, selected, few = 8 }: { list: FoldedImport[]; selected: string | undefined; few?: number } = $props()
 
-  const SHOWN = 8
   let all = $state(false)
   let opened = $state<Record<string, boolean>>({})
   const rows = $derived(importRows(list, imports.archives))
   const isOpen = (row: ImportRow) => opened[row.id] ?? row.imports.some((f) => String(f.ledger.id) === selected)
-  const shown = $derived(all ? rows : rows.filter((row, i) => i < SHOWN || isOpen(row)))
+  const shown = $derived(all ? rows : rows.filter((row, i) => i < few || isOpen(row)))
 
   function stateOf({ archive, imports: [first, ...others], imports: together }: ImportRow): string {
+    if (first && !hasEnded(first.ledger.status)) return w.connections.states.syncing
     const status = first && !others.length ? w.add.status[first.ledger.status] : undefined
     if (status || archive?.missing.length) return status ?? w.add.incomplete
     const files = together.flatMap((f) => f.ledger.files)
@@ -33,7 +33,7 @@
     <li data-testid="ledger" data-status={first?.ledger.status}>
       <button aria-expanded={isOpen(row)} onclick={() => (opened[row.id] = !isOpen(row))}>
         <span class="name">{row.title}</span>
-        <span class="when dim">{first ? date(first.ledger.started) : ''}</span>
+        <span class="when dim">{first && !first.ledger.connection ? date(first.ledger.started) : ''}</span>
         <span class="num">{stateOf(row)}</span>
         <ChevronDown size={18} strokeWidth={1.75} aria-hidden="true" />
       </button>

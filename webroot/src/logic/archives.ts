@@ -1,6 +1,6 @@
 import type { Archive, ImportId, Ledger } from '../api/types'
 import { w } from '../words'
-import { dayOf } from '../words/format'
+import { dateTime, dayOf } from '../words/format'
 import { type FoldedImport, importTitle } from './ledger'
 
 /** One row of what was read earlier: an import, or all imports that brought parts of one archive. */
@@ -37,7 +37,7 @@ export function importRows(list: FoldedImport[], archives: Archive[]): ImportRow
   for (const f of list) {
     const archive = archiveOf(f.ledger.id, archives)
     const id = archive?.name ?? String(f.ledger.id)
-    const row = rows.get(id) ?? { id, title: archive ? archiveTitle(archive) : importTitle(f.ledger), archive, imports: [] }
+    const row = rows.get(id) ?? { id, title: archive ? archiveTitle(archive) : f.ledger.connection ? dateTime(f.ledger.started) : importTitle(f.ledger), archive, imports: [] }
     row.imports.push(f)
     rows.set(id, row)
   }

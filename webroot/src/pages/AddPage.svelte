@@ -1,8 +1,10 @@
 <script lang="ts">
   import FolderOpen from '@lucide/svelte/icons/folder-open'
   import { onMount } from 'svelte'
+  import { type Connection, listConnections } from '../api/connections'
   import * as api from '../api/lake'
   import type { Source } from '../api/types'
+  import ConnectionImports from '../imports/ConnectionImports.svelte'
   import EarlierImports from '../imports/EarlierImports.svelte'
   import Folders from '../imports/Folders.svelte'
   import Guides from '../imports/Guides.svelte'
@@ -23,8 +25,10 @@
   import { w } from '../words'
 
   let sources = $state.raw<Source[] | undefined>()
+  let connections = $state.raw<Connection[]>([])
   $effect(() => {
     void lake.dataVersion
+    listConnections().then((found) => (connections = found.connections.filter((c) => c.imports)), (e: unknown) => lake.report(e))
     api.sources().then((s) => (sources = s), (e: unknown) => lake.report(e))
   })
 
@@ -69,6 +73,8 @@
         <h2>{w.add.earlier}</h2>
         <EarlierImports list={earlier} selected={router.route.id} />
       {/if}
+      {#if connections.length}<h2>{w.connections.fetched}</h2>{/if}
+      {#each connections as connection (connection.id)}<ConnectionImports {connection} isSelected={router.route.id === connection.id} />{/each}
       <Folders />
       {#if imports.loaded}
         <div class="copies">
@@ -79,6 +85,7 @@
     </div>
     <aside>
       <p class="phone"><b>{w.live.fromNowOn}</b> <span class="dim">{w.live.fromNowOnText}</span> <a class="link" href="#/devices">{w.live.connect.title}</a></p>
+      <p class="phone"><b>{w.connections.title}</b> <span class="dim">{w.connections.invitation}</span> <a class="link" href="#/settings/connections">{w.connections.add}</a></p>
       <Guides />
     </aside>
   </div>

@@ -2,6 +2,7 @@
   import * as api from '../api/lake'
   import { type Carried, carried, corrections, type Device, devices, type MadeCorrection } from '../api/settings'
   import type { Browser } from '../api/types'
+  import Connections from '../connections/Connections.svelte'
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
@@ -109,6 +110,7 @@
         <ViewingProfiles />
         <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       {:else if group === 'connections'}
+        <Connections />
         <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
         {#if lake.isOwner}<Immich />{/if}
         <ApiKeys />

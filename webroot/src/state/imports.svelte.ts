@@ -28,7 +28,7 @@ interface Days {
 
 const joinDays = (a: Days, b: Days = a): Days => ({ from: a.from < b.from ? a.from : b.from, to: a.to > b.to ? a.to : b.to })
 
-/** All imports, newest first. */
+/** All imports, newest first. Those of connections are left out, so that a sync does not disturb the page. */
 class Imports {
   list = $state.raw<ImportEntry[]>([])
   loaded = $state(false)
@@ -47,6 +47,8 @@ class Imports {
   recent = $derived(this.list.filter((entry) => this.#recent.includes(entry.id)).reverse())
   /** The days on which they have changed something. */
   changed = $state.raw<Days | undefined>()
+  /** When a connection was last importing, in milliseconds. */
+  syncedAt = 0
   /** Set while an import was requested but is not known yet, with the days that have changed meanwhile. */
   #requested: { days?: Days } | undefined
   #recent = $state.raw<ImportId[]>([])
@@ -118,6 +120,7 @@ class Imports {
     if (f.type === 'changed') this.#change(f)
     else if (f.type === 'hello') for (const p of f.imports) this.#progress(p)
     else if (f.type === 'progress') this.#progress(f)
+    else if (f.ledger.connection) this.syncedAt = Date.now()
     else this.#put({ id: f.ledger.id, ledger: f.ledger, handed: this.#find(f.ledger.id)?.handed ?? [] })
   }
 
@@ -132,7 +135,8 @@ class Imports {
   }
 
   #progress(p: Progress): void {
-    if (isOver(this.#find(p.id))) return
+    if (p.connection) this.syncedAt = Date.now()
+    if (p.connection || isOver(this.#find(p.id))) return
     // Somebody else has started it, so its ledger is not here yet.
     if (!this.#find(p.id)) void this.load().catch(() => {})
     this.follow(p.id)

@@ -85,3 +85,10 @@ test.each([[0, false], [2, true]])('a later change is not that of an import that
   imports.receive({ type: 'changed', generation: 3, from: '2026-01-01', to: '2026-01-02' })
   expect(imports.changed).toBeUndefined()
 })
+
+test('the import of a connection is not followed', () => {
+  imports.receive({ type: 'progress', ...({ id: '1', status: 'running', connection: '2' } as Progress) })
+  expect(imports.running).toEqual([])
+  imports.receive({ type: 'finished', ledger: { ...ledger('done'), connection: '2' } })
+  expect(imports.list).toEqual([])
+})

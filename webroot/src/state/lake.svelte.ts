@@ -197,7 +197,7 @@ class Lake {
     if (f.type === 'position') return devices.receive(f)
     imports.receive(f)
     if (f.type === 'changed') generations.observe(f.generation)
-    if (f.type === 'finished') {
+    if (f.type === 'finished' && !f.ledger.connection) {
       clearTimeout(this.#refreshTimer)
       this.#refreshTimer = undefined
     }
@@ -215,7 +215,8 @@ class Lake {
 
   /** Refreshes after a short delay, so that many changes in a row cause one refresh. */
   #refreshSoon(): void {
-    const rest = devices.areSending && !this.isEmpty ? this.loadedAt + LIVE_REFRESH_INTERVAL - Date.now() : 0
+    const isReceiving = devices.areSending || Date.now() - imports.syncedAt < LIVE_REFRESH_INTERVAL
+    const rest = isReceiving && !this.isEmpty ? this.loadedAt + LIVE_REFRESH_INTERVAL - Date.now() : 0
     this.#refreshTimer ??= setTimeout(() => {
       this.#refreshTimer = undefined
       if (document.hidden) this.#isBehind = true

@@ -15,6 +15,7 @@ import { listening } from './de-listening'
 import { navigation } from './de-navigation'
 import { browse } from './de-browse'
 import { mail } from './de-mail'
+import { connections } from './de-connections'
 import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
@@ -398,6 +399,7 @@ export const de: Words = {
   listening,
   people,
   items,
+  connections,
   immich,
   vitals,
   apiKeys,

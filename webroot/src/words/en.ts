@@ -15,6 +15,7 @@ import { listening } from './en-listening'
 import { navigation } from './en-navigation'
 import { browse } from './en-browse'
 import { mail } from './en-mail'
+import { connections } from './en-connections'
 import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
@@ -395,6 +396,7 @@ export const en = {
   listening,
   people,
   items,
+  connections,
   immich,
   vitals,
   apiKeys,

@@ -69,12 +69,12 @@ class ManyFilesIT extends BrowserTestCase {
             session.page.route("**/api/session", held::add);
             session.page.navigate(lake.url() + "/#/add"); // go would wait for the held request.
             session.page.waitForSelector("main [data-idle=true]");
-            session.page.route("**/api/imports", ManyFilesIT::reportAsRunning);
+            session.page.route("**/api/imports*", ManyFilesIT::reportAsRunning);
             session.page.waitForResponse(
-                    response -> response.url().endsWith("/api/imports")
+                    response -> response.url().endsWith("/api/imports?limit=0")
                             && response.request().method().equals("GET"),
                     () -> session.drop(file));
-            session.page.unroute("**/api/imports");
+            session.page.unroute("**/api/imports*");
             awaitImports(session);
             session.byTestId("progress").waitFor();
 
