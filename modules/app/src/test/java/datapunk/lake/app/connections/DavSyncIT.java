@@ -265,7 +265,8 @@ class DavSyncIT {
     void aFeedImportsOnlyItsNewsAndCancelsOnlyWhatIsUpcoming() {
         String past = toCalendar("p 01 Past RRULE:FREQ=DAILY;COUNT=2", "q 09 Yearly RRULE:FREQ=YEARLY;BYMONTH=2")
                 .replace(year + "01", "202001");
-        publish(toCalendar("a 01 Match DTSTAMP:20200101T000000Z CLASS:PUBLIC", "b 02 Final", "r1 03 Bins") + past);
+        publish(toCalendar("a 01 Match DTSTAMP:20200101T000000Z CLASS:PUBLIC", "b 02 Final", "r1 03 Bins") + past
+                + "X-COMMENT:Cached\n");
         assertEquals("synced", connect("ics", webUrl()));
         String first = "01 Match, 02 Final, 03 Bins";
         publish(past

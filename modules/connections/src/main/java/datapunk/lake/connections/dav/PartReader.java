@@ -86,6 +86,9 @@ final class PartReader {
                 reader.readPart(List.of());
             } else if (reader.readMark("BEGIN").equals("VCALENDAR")) {
                 reader.readCalendar();
+                while (reader.line.name().startsWith("X-")) {
+                    reader.advance(); // Some feeds end with a comment.
+                }
             } else {
                 throw new BadResponseException("The server sent something other than a calendar or contact.");
             }
