@@ -170,7 +170,7 @@ record Belongings(Account member, TestDatabase database) {
     }
 
     /**
-     * Adds what a member cannot: watched folders need the local key, a webhook on this machine needs the administrator,
+     * Adds what a member cannot: watched folders need the local key, only the administrator can reach this machine,
      * and only an upgrade makes a file worth re-reading.
      */
     private void addRows(Path folder, String place) throws IOException {
@@ -187,6 +187,13 @@ record Belongings(Account member, TestDatabase database) {
         database.execute("insert into oidc_identity (shard_key, id, lookup_hash, issuer, subject, label)"
                 + " values (%d, '%2$s', '%2$s', 'https://id.test', '%2$s', '%3$s')"
                         .formatted(member.number, member.get("identity"), member.get("word")));
+        member.put("connection", UUID.randomUUID());
+        database.execute(
+                """
+                insert into connection (shard_key, id, kind, name, address, user_name, allow_unencrypted, certificate,
+                                        folders, secret, key_id, due)
+                values (%d, '%s', 'ICS', '%s', '%s', '', true, '', '{}', 'unreadable', 'lost', null)
+                """.formatted(member.number, member.get("connection"), member.get("word"), member.get("receiver")));
         member.put("webhook", UUID.randomUUID());
         // After a failure, a webhook rests until it is due.
         database.execute("""

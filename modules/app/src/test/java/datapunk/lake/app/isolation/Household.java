@@ -64,7 +64,9 @@ final class Household implements AutoCloseable {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", exchange -> {
             try (exchange) {
                 posted.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-                exchange.sendResponseHeaders(200, -1);
+                byte[] calendar = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nEND:VCALENDAR\r\n".getBytes(UTF_8);
+                exchange.sendResponseHeaders(200, calendar.length);
+                exchange.getResponseBody().write(calendar);
             }
         });
         receiver.start();

@@ -149,6 +149,7 @@ final class ReadCases {
             GET /api/geofences/{geofence}/visits | 2019-04
             GET /api/folders | {word}
             GET /api/webhooks | {word}
+            GET /api/connections | {word}
             HEAD /api/uploads/{upload} | upload-offset=[{uploaded}]
             """;
 

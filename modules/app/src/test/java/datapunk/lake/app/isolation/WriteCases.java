@@ -28,6 +28,7 @@ final class WriteCases {
         all.addDevices("{tracker}", "{journal}", BY_ID);
         all.addDevices("{id=tablet}", "{tabletJournal}", OWN);
         all.addSettings();
+        all.addConnections();
         all.addGeofences();
         all.addSharing();
         all.addEdits();
@@ -110,6 +111,18 @@ final class WriteCases {
         add(BY_ID, "POST /api/webhooks/{webhook}/test", "", "webhook");
         add(BY_ID, "DELETE /api/webhooks/{webhook}", "", "webhook");
         add(BY_ID, "DELETE /api/folders?path={folder}", "", "watched_folder");
+    }
+
+    private void addConnections() {
+        // Members may not reach this address, and the administrator may not use their IDs.
+        String calendar = "{'kind':'ics','address':'{receiver}','allowUnencrypted':true";
+        add(FORBIDDEN, "POST /api/connections/test", calendar + ",'id':'{connection}'}", "");
+        add(FORBIDDEN, "PUT /api/connections/{connection}", calendar + "}", "");
+        add(ADMINISTRATOR, "POST /api/connections", calendar + "}", "connection");
+        add(BY_ID, "POST /api/connections/{connection}/sync", "{'full':true}", "connection");
+        add(BY_ID, "POST /api/connections/{connection}/pause", "", "connection");
+        add(BY_ID, "POST /api/connections/{connection}/resume", "", "connection");
+        add(BY_ID, "DELETE /api/connections/{connection}?data=keep", "", "connection");
     }
 
     private void addGeofences() {
