@@ -29,7 +29,7 @@
 
   const isIcs = $derived(form.kind === 'ics')
   const providers = $derived(presets.filter((p) => p.kind === form.kind))
-  const preset = $derived(providers.find((p) => p.address === form.address))
+  const preset = $derived(providers.find((p) => p.address === form.address || form.address.endsWith(`//${p.address}`)))
   const checked = $derived(chosen ?? found?.filter((f) => f.byDefault).map((f) => f.id) ?? [])
   /** A chosen folder that the server no longer has is listed too, so that it can be deselected. */
   const folders = $derived([...(found ?? []), ...checked.filter((id) => !found?.some((f) => f.id === id)).map((id) => ({ id, name: id }))])

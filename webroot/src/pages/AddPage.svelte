@@ -138,7 +138,8 @@
 
   @media (max-width: 700px) {
     .drop {
-      height: 248px;
+      height: auto;
+      padding-block: var(--s16);
     }
 
     .here td.dim {

@@ -22,7 +22,9 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
 from (
     select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
     from import
-    where shard_key = $1 and ($2::uuid is null or id = $2) and ($3::uuid is null or connection = $3)
+    where shard_key = $1 and ($3::uuid is null or connection = $3)
+      -- Unlike an or, a range lets a generic plan use the key.
+      and id between coalesce($2::uuid, repeat('0', 32)::uuid) and coalesce($2, repeat('f', 32)::uuid)
       and ($4::text = '' or starts_with(id::text, $4)) and (connection is null or $6::int > 0)
 ) i
 left join lateral (
