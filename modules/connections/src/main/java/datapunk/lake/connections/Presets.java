@@ -21,7 +21,13 @@ final class Presets {
             new Preset("mailbox", "mailbox.org", Kind.IMAP, "imap.mailbox.org", MAILBOX),
             new Preset("mailbox", "mailbox.org", Kind.CALDAV, "dav.mailbox.org", MAILBOX),
             new Preset("mailbox", "mailbox.org", Kind.CARDDAV, "dav.mailbox.org", MAILBOX),
-            new Preset("yahoo", "Yahoo", Kind.IMAP, "imap.mail.yahoo.com", "https://help.yahoo.com/kb/SLN15241.html"),
+            // The usual server shows only the newest 10,000 emails of a folder.
+            new Preset(
+                    "yahoo",
+                    "Yahoo",
+                    Kind.IMAP,
+                    "export.imap.mail.yahoo.com",
+                    "https://help.yahoo.com/kb/SLN15241.html"),
             new Preset("gmx", "GMX", Kind.IMAP, "imap.gmx.net", "https://hilfe.gmx.net/pop-imap/"),
             new Preset("webde", "WEB.DE", Kind.IMAP, "imap.web.de", "https://hilfe.web.de/pop-imap/"));
 
