@@ -76,6 +76,10 @@ public final class CommandRunner {
 
     private static String unknown(UnmatchedArgumentException error) {
         String word = error.getUnmatched().getFirst();
+        if (error.getCommandLine().getCommandSpec().qualifiedName().startsWith("lake connections ")
+                && !word.matches("--[a-z-]+")) {
+            return "Unexpected argument. Name a server with --address, and enter secrets at the prompt.";
+        }
         if (!error.isUnknownOption() && error.getCommandLine().getSubcommands().isEmpty()) {
             return "Unexpected argument \"" + word + "\".";
         }

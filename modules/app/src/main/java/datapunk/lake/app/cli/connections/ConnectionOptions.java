@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.connections;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ConnectionRequests;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -55,6 +56,7 @@ final class ConnectionOptions {
 
     /** Applies the options to a connection, or to just a kind, and asks for the secrets that are needed. */
     JsonObject readSettings(JsonObject old, ConnectionRequests lake, GlobalOptions options) {
+
         String kind = old.getString("kind");
         boolean isIcs = kind.equals("ics");
         var settings = new JsonObject()
@@ -92,10 +94,10 @@ final class ConnectionOptions {
         String kind = old.getString("kind");
         if (kind.equals("ics")) {
             if (address != null || preset != null) {
-                throw new CommandException("An ICS address is a secret. Enter it at the prompt, not as an option.");
+                throw new UsageException("An ICS address is a secret. Enter it at the prompt, not as an option.");
             }
         } else if (preset == null ? address == null && !old.containsKey("id") : address != null) {
-            throw new CommandException("Use either --address or --preset.");
+            throw new UsageException("Use either --address or --preset.");
         }
         if (preset == null) {
             return address == null ? old.getString("address", "") : address;
@@ -105,7 +107,7 @@ final class ConnectionOptions {
                 .filter(one -> kind.equals(one.getString("kind")))
                 .forEach(one -> servers.put(one.getString("id"), one.getString("address")));
         return Optional.ofNullable(servers.get(preset))
-                .orElseThrow(() -> new CommandException(
+                .orElseThrow(() -> new UsageException(
                         "The presets for " + kind + " are " + String.join(", ", servers.keySet()) + "."));
     }
 

@@ -1,8 +1,8 @@
 package datapunk.lake.app.cli.connections;
 
 import datapunk.lake.app.cli.options.AccountOption;
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ConnectionRequests;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
@@ -83,7 +83,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
             @Mixin ConnectionOptions given,
             @Option(names = "--no-wait", description = NO_WAIT) boolean noWait) {
         if (!kind.matches(KINDS)) {
-            throw new CommandException("The kind must be imap, ics, caldav or carddav.");
+            throw new UsageException("The kind must be imap, ics, caldav or carddav.");
         }
         return follow(
                 options,
@@ -136,7 +136,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
         return run(options, lake -> {
             String id = lake.find(name).getString("id");
             if (keep == remove && (keep || !options.canAsk())) {
-                throw new CommandException("Use either --keep-data or --remove-data.");
+                throw new UsageException("Use either --keep-data or --remove-data.");
             }
             boolean removes = remove || (!keep && options.confirms("Also remove its data from the lake?"));
             String data = removes ? "remove" : "keep";

@@ -58,8 +58,8 @@ final class ImportList {
         if (lines.isEmpty()) {
             return lines;
         }
-        if (offset + lines.size() < total) {
-            lines.add("  Older ones: "
+        if (lines.size() == limit) {
+            lines.add("  For older ones:  "
                     + CommandName.with("imports --connection " + ImportIds.abbreviated(id) + " --offset "
                             + (offset + lines.size())));
         }

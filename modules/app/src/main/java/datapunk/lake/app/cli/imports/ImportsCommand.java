@@ -1,8 +1,8 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.AccountOption;
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ConnectionRequests;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.LedgerPrinter;
@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "imports", description = "List all imports, or show the report and rejected records of one.")
 public final class ImportsCommand implements Callable<Integer> {
     private static final int NEWEST_SYNCS = 3;
+    private static final int PAGE_SIZE = 100;
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -47,7 +48,7 @@ public final class ImportsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (connection == null ? offset != 0 : id != null) {
-            throw new CommandException("Use --connection without an ID, and --offset only with --connection.");
+            throw new UsageException("Use --connection without an ID, and --offset only with --connection.");
         }
         try (var lake = options.requireRunning()) {
             if (id == null) {
@@ -85,7 +86,7 @@ public final class ImportsCommand implements Callable<Integer> {
         }
         ImportList.lines(found).forEach(out::say);
         if (imports.stream().anyMatch(one -> ((JsonObject) one).containsKey("connection"))) {
-            int limit = connection == null ? NEWEST_SYNCS : imports.size();
+            int limit = connection == null ? NEWEST_SYNCS : PAGE_SIZE;
             requests.list("connections")
                     .forEach(one -> ImportList.describeSyncs(one, imports, offset, limit)
                             .forEach(out::say));
