@@ -2,11 +2,13 @@ package datapunk.lake.connections;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.pg.Database;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.function.Supplier;
 
 /** Answers the calls of {@link ConnectionsApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
@@ -16,6 +18,7 @@ final class ConnectionsVerticle extends VerticleBase {
     private final Database database;
     private final ConnectionRequests requests;
     private final SyncScheduler scheduler;
+    private final Phaser finishedImports = new Phaser(1);
 
     ConnectionsVerticle(Bus bus, ConnectionsConfig config) {
         this.bus = bus;
@@ -23,7 +26,10 @@ final class ConnectionsVerticle extends VerticleBase {
         var table = new ConnectionTable(database.writers(2), new SecretCipher(config.keyFile()));
         var sources = new RemoteSources();
         requests = new ConnectionRequests(table, sources);
-        scheduler = new SyncScheduler(table, connection -> new SyncRun(connection, table, sources, bus, config));
+        scheduler = new SyncScheduler(
+                table,
+                connection -> new SyncRun(
+                        connection, table, sources, new SyncImports.ImportContext(bus, config, finishedImports)));
     }
 
     @Override
@@ -35,6 +41,7 @@ final class ConnectionsVerticle extends VerticleBase {
         bus.answer(ConnectionsApi.SYNC, asked -> change(() -> requests.startSync(asked)));
         bus.answer(ConnectionsApi.REMOVE, asked -> change(() -> requests.remove(asked)));
         bus.subscribe(AccountApi.UNFENCED, _ -> scheduler.wake());
+        bus.subscribe(IngestApi.FINISHED, _ -> finishedImports.arrive());
         scheduler.start();
         return Future.succeededFuture();
     }

@@ -26,12 +26,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The temporary files, originals and imports of a sync. Blocks; for one thread. */
 final class SyncImports implements Closeable {
-    private static final long POLL_MILLIS = 100;
-    private static final long MAX_POLL_MILLIS = 2_000;
+    private static final int POLL_SECONDS = 2;
+
+    /** What all syncs import with. The phase advances whenever an import ends in this process. */
+    record ImportContext(Bus bus, ConnectionsConfig config, Phaser finished) {}
+
+    private final Phaser finished;
     private final Owner owner;
     private final UUID connection;
     private final ConnectionTable table;
@@ -40,17 +47,13 @@ final class SyncImports implements Closeable {
     private final Runnable whileWaiting;
     private @Nullable Scratch scratch;
 
-    SyncImports(
-            StoredConnection connection,
-            ConnectionTable table,
-            Bus bus,
-            ConnectionsConfig config,
-            Runnable whileWaiting) {
+    SyncImports(StoredConnection connection, ConnectionTable table, ImportContext context, Runnable whileWaiting) {
         this.owner = connection.owner();
         this.connection = connection.id();
         this.table = table;
-        this.bus = bus;
-        this.config = config;
+        this.bus = context.bus();
+        this.config = context.config();
+        this.finished = context.finished();
         this.whileWaiting = whileWaiting;
     }
 
@@ -119,12 +122,12 @@ final class SyncImports implements Closeable {
 
     /** Waits for the imports of the connection, which another process may be running. */
     void awaitUnfinished() {
-        for (long wait = POLL_MILLIS;
-                !list("imports_unfinished").isEmpty();
-                wait = Math.min(wait + 2, MAX_POLL_MILLIS)) {
-            whileWaiting.run();
+        for (int phase = finished.getPhase(); !list("imports_unfinished").isEmpty(); phase = finished.getPhase()) {
             try {
-                Thread.sleep(wait);
+                finished.awaitAdvanceInterruptibly(phase, POLL_SECONDS, TimeUnit.SECONDS);
+                whileWaiting.run();
+            } catch (TimeoutException _) {
+                whileWaiting.run();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException("The sync was interrupted.");

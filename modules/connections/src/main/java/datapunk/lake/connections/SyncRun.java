@@ -1,6 +1,5 @@
 package datapunk.lake.connections;
 
-import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionStatus;
@@ -42,13 +41,12 @@ final class SyncRun implements SyncTarget {
             StoredConnection connection,
             ConnectionTable table,
             RemoteSources sources,
-            Bus bus,
-            ConnectionsConfig config) {
+            SyncImports.ImportContext context) {
         this.connection = connection;
         this.table = table;
         this.sources = sources;
         shard = connection.owner().shard();
-        imports = new SyncImports(connection, table, bus, config, () -> silentSeconds.set(0));
+        imports = new SyncImports(connection, table, context, () -> silentSeconds.set(0));
     }
 
     /** Runs the work on another thread, stores its progress every second, and interrupts it if it is outdated or stuck. */

@@ -224,6 +224,21 @@ class DavSyncIT {
     }
 
     @Test
+    void anUndoneAppointmentDoesNotReturnAsCancelled() {
+        put("home", "a 01 First");
+        put("home/b.ics", "b 02 Undone");
+        assertEquals("synced", connect("caldav", radicale.url()));
+        try (var commands = lake.newClient()) {
+            list("imports?connection=" + id, "imports").forEach(one -> commands.undo(one.getString("id")));
+        }
+        lake.settle();
+        delete("home/b.ics");
+        put("home/c.ics", "c 03 New");
+        assertSync("sync-not-stored", 1, "03 New");
+        assertSync("synced", 0, "03 New");
+    }
+
+    @Test
     void aServerWithoutReportsAndWithABadResourceIsSynced() {
         put("home", "a 01 Good");
         put("home/b.ics", "b 02 Bad");

@@ -240,6 +240,24 @@ class ImapSyncIT {
     }
 
     @Test
+    void eachSyncOfAMemberChecksTheAccountAndTheAddress() throws IOException {
+        var member = new ConnectionClient(lake.url(), lake.createAccount());
+        int shard = member.get("session").getJsonObject("account").getInteger("id");
+        String id = connect(open("member").describe());
+        lake.database()
+                .execute(
+                        "update account set disabled = true where shard_key = %1$d; update connection set shard_key = %1$d, due = now() where id = '%2$s'"
+                                .formatted(shard, id));
+        connect(open("later").describe());
+        assertEquals(
+                "1",
+                lake.database().queryText("select revision from connection where id = '" + id + "'"),
+                "No second sync has begun");
+        lake.database().execute("update account set disabled = false");
+        assertEquals("address-forbidden", member.sync(id, false));
+    }
+
+    @Test
     void plainTextNeedsConsentAndAWrongPasswordIsTriedOnce() throws IOException {
         try (var plain = new Dovecot("ssl = no")) {
             JsonObject settings =
