@@ -2,7 +2,6 @@ package datapunk.lake.connections.imap;
 
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
-import datapunk.lake.model.hash.Sha256;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /** Collects emails in a file of the format mboxrd, with Takeout's headers. Closing it imports them, and then saves the cursors. */
 final class MboxBatch implements Closeable {
@@ -34,7 +34,12 @@ final class MboxBatch implements Closeable {
     private final Map<String, String> stored;
     private final Map<String, FolderCursor> cursors = new HashMap<>();
     private final SeenEmails seen;
-    private final MessageDigest digest = Sha256.newDigest();
+
+    /** Two polynomials give a 64-bit checksum, which costs far less than SHA-256. */
+    private final CRC32 highBits = new CRC32();
+
+    private final CRC32C lowBits = new CRC32C();
+    private long receivedSecond;
     private final Path path;
     private final FileChannel file;
 
@@ -68,8 +73,9 @@ final class MboxBatch implements Closeable {
 
     /** Starts an email, and discards one that was not ended. */
     void beginEmail(Instant received, List<String> labels) {
-        digest.reset();
-        digest.update(StandardCharsets.US_ASCII.encode(received.toString()));
+        highBits.reset();
+        lowBits.reset();
+        receivedSecond = received.getEpochSecond();
         position = complete;
         matched = 0;
         isLineEnded = true;
@@ -84,10 +90,20 @@ final class MboxBatch implements Closeable {
 
     /** Adds a piece of the email, and quotes the lines that could be taken for a separator. */
     void append(byte[] bytes, int start, int length) {
-        digest.update(bytes, start, length);
+        highBits.update(bytes, start, length);
+        lowBits.update(bytes, start, length);
         ByteBuffer out = ByteBuffer.allocate(length + length / FROM.length + 2 * FROM.length);
-        for (int i = start; i < start + length; i++) {
-            byte next = bytes[i];
+        int at = start;
+        int end = start + length;
+        while (at < end) {
+            if (matched < 0) {
+                int from = at;
+                while (at < end - 1 && bytes[at] != '\n') {
+                    at++;
+                }
+                out.put(bytes, from, at - from);
+            }
+            byte next = bytes[at++];
             isLineEnded = next == '\n';
             if (matched < 0 || next != FROM[matched]) {
                 if (matched > 0) {
@@ -107,7 +123,7 @@ final class MboxBatch implements Closeable {
     void endEmail() {
         write(ByteBuffer.wrap(FROM, 0, Math.max(0, matched)));
         write(StandardCharsets.US_ASCII.encode(isLineEnded ? "\r\n" : "\r\n\r\n"));
-        if (seen.add(ByteBuffer.wrap(digest.digest()).getLong())) {
+        if (seen.add(((highBits.getValue() << Integer.SIZE) | lowBits.getValue()) + receivedSecond)) {
             complete = position;
         }
     }
