@@ -5,6 +5,7 @@ want_servers
 case ${1:-} in
   web | warming) want_browser ;;
   media) have vipsthumbnail || want libvips-tools ;;
+  sync) [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd ;;
   documents) have pdftotext || want poppler-utils ;;
 esac
 use_build_tools
@@ -23,6 +24,6 @@ case " $* " in
     ;;
 esac
 exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED \
-  -Dlake.collection="$(dirname "$home")/shared/cases/relevance" \
+  -Dlake.corpus="$home/target/mail-corpus" -Dlake.collection="$(dirname "$home")/shared/cases/relevance" \
   -Dlake.jar="$jar" -Dlake.flags="$(flags)" -Dlake.traces="$traces" -Dlake.webroot="$home/webroot" \
   -cp "$home/modules/bench/target/bench.jar:$jar" datapunk.lake.bench.Main "$@"
