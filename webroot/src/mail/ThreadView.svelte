@@ -29,7 +29,7 @@
 
   /** The URL names one email of the thread. If that one is removed, it names another, or the list. */
   function leave(removed: api.Email) {
-    if (removed.id === thread?.id) router.update({ id: messages.findLast((email) => email.id !== removed.id)?.id ?? '' })
+    if (removed.id === thread?.id) router.updateOn('mail', { id: messages.findLast((email) => email.id !== removed.id)?.id ?? '' })
   }
 
   const focus = (heading: HTMLElement) => heading.focus({ preventScroll: true })

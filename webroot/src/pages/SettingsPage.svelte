@@ -46,7 +46,7 @@
   }
   let loaded = $state.raw<Loaded | undefined>()
   const group = $derived(findSettingsGroup(router.route) ?? 'general')
-  const showExport = (isOpen: boolean) => group === 'data' && router.update({ id: isOpen ? 'export' : 'data' })
+  const showExport = (isOpen: boolean) => findSettingsGroup(router.route) === 'data' && router.updateOn('settings', { id: isOpen ? 'export' : 'data' })
 
   $effect(() => health.poll())
   $effect(() => {

@@ -123,7 +123,7 @@
 
   function close() {
     draft = undefined
-    if (id) router.update({ id: undefined }, true)
+    if (id) router.updateOn('zones', { id: undefined }, true)
   }
 
   function saved(zone: Zone) {

@@ -24,7 +24,7 @@
     isBusy = true
     heading.focus({ preventScroll: true })
     // The URL may have the alias that is about to become somebody else.
-    if (linked.includes(other)) router.update({ id })
+    if (linked.includes(other)) router.updateOn('people', { id })
     await correct([linkEdit(id, other.id, isSame)], said)
     isBusy = false
   }

@@ -30,7 +30,7 @@
       const contacts = await Promise.all(history.contacts.map((contact) => api.contact(contact.id, signal)))
       return { ...history, address: contacts[0]?.addresses[0], cards: contacts.flatMap(({ cards }) => cards) }
     } catch (e) {
-      if (e instanceof ApiError && e.code === 'person-ambiguous') router.update({ id: undefined, options: { q: withoutSource(id) } })
+      if (e instanceof ApiError && e.code === 'person-ambiguous') router.updateOn('people', { id: undefined, options: { q: withoutSource(id) } })
       throw e
     }
   }
@@ -54,7 +54,7 @@
     {#if person?.cards.length}
       <span class="card-actions" role="group" aria-label={w.people.card}>
         <span class="small">{w.people.card}:</span>
-        <ItemActions ids={person.cards.map((card) => card.id)} title={person.cards[0]?.name || name} ondone={() => router.update({ ...back, id: undefined })} />
+        <ItemActions ids={person.cards.map((card) => card.id)} title={person.cards[0]?.name || name} ondone={() => router.updateOn('people', { ...back, id: undefined })} />
       </span>
     {/if}
   </div>

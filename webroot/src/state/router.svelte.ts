@@ -35,6 +35,11 @@ class Router {
     this.#rememberMap()
   }
 
+  /** Changes the ID after a request, unless the user has left the page, because another page would misread it. */
+  updateOn(page: Page, part: Parameters<Router['update']>[0], push = false): void {
+    if (this.route.page === page) this.update(part, push)
+  }
+
   #rememberMap(): void {
     if (this.route.page !== 'map') return
     const route = { ...this.route }
