@@ -20,6 +20,8 @@ public final class Dovecot implements AutoCloseable {
 
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
     private static final String USER = IS_ROOT ? "nobody" : System.getProperty("user.name");
+
+    @SuppressWarnings("InlineFormatString") // It would bury the constructor.
     private static final String CONFIGURATION = """
 base_dir = %1$s/run
 state_dir = %1$s/state

@@ -8,6 +8,7 @@ import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Radicale;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,13 +36,13 @@ class DavSyncIT {
     private static LakeUnderTest lake;
     private static Radicale radicale;
     private static ConnectionClient client;
-    private static int years = Year.now(ZoneOffset.UTC).getValue() + 1;
+    private static int years = 1;
 
     /** Each test has its own year and its own user. */
-    private final int year = ++years;
+    private final int year = Year.now(ZoneOffset.UTC).getValue() + ++years;
 
     private final String user = radicale.addUser();
-    private final HttpServer web = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     private volatile Responder responder = radicale::send;
     private String id = "";
 

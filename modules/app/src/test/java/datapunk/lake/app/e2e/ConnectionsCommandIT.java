@@ -84,8 +84,8 @@ class ConnectionsCommandIT {
 
     private static void deliver(Dovecot server, String mailbox, String subject) throws IOException {
         String email =
-                "From: a@example.org\nMessage-ID: <%s@example.org>\nDate: 1 May 2019 12:00:00 +0000\nSubject: %<s\n\nJars\n";
-        server.deliver(
-                "nora", mailbox, email.formatted(subject).getBytes(UTF_8), Instant.parse("2019-05-01T12:00:00Z"));
+                "From: a@example.org\nMessage-ID: <%s@example.org>\nDate: 1 May 2019 12:00:00 +0000\nSubject: %<s\n\nJars\n"
+                        .formatted(subject);
+        server.deliver("nora", mailbox, email.getBytes(UTF_8), Instant.parse("2019-05-01T12:00:00Z"));
     }
 }

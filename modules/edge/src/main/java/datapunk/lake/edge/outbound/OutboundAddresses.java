@@ -11,7 +11,11 @@ public final class OutboundAddresses {
 
     private OutboundAddresses() {}
 
-    /** Whether the lake connects to an address. @param atHome whether for its owner, who alone may reach its machine and network */
+    /**
+     * Returns whether the lake connects to an address.
+     *
+     * @param atHome whether it acts for its owner, who alone may reach its machine and network
+     */
     public static boolean allows(InetAddress address, boolean atHome) {
         if (address.isLinkLocalAddress()
                 || address.isAnyLocalAddress()
