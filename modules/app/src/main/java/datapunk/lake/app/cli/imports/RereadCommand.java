@@ -11,10 +11,10 @@ import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +30,9 @@ import picocli.CommandLine.Parameters;
             "The new import replaces the earlier one. It continues in the background if you exit."
         })
 public final class RereadCommand implements Callable<Integer> {
+    /** Each unfinished import holds a database lock, and a member may have 500. Connections make thousands of imports. */
+    private static final int MAX_QUEUED = 400;
+
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
@@ -83,7 +86,14 @@ public final class RereadCommand implements Callable<Integer> {
         var ledgers = new JsonArray();
         int result = 0;
         try (var lake = options.requireRunning()) {
-            for (String started : start(lake, out, readOptions)) {
+            var waiting = new ArrayDeque<>(id == null ? listRereadable(lake, out) : List.of(ImportIds.find(lake, id)));
+            var queued = new ArrayDeque<String>();
+            while (!waiting.isEmpty() || !queued.isEmpty()) {
+                // The lake goes on with the queued ones when this command ends.
+                while (!waiting.isEmpty() && queued.size() < MAX_QUEUED) {
+                    queued.add(lake.reread(waiting.remove(), acceptFewer, with, readOptions));
+                }
+                String started = queued.remove();
                 JsonObject ledger = new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> started);
                 LedgerPrinter.print(out, ledger);
                 ledgers.add(LedgerPrinter.json(ledger));
@@ -96,28 +106,26 @@ public final class RereadCommand implements Callable<Integer> {
         return result;
     }
 
-    /** Starts all at once, so that the lake goes on with them when this command ends. @return the new imports */
-    private List<String> start(LakeClient lake, Terminal out, Map<String, String> readOptions) {
-        var started = new ArrayList<String>();
-        if (id != null) {
-            started.add(lake.reread(ImportIds.find(lake, id), acceptFewer, with, readOptions));
-            return started;
-        }
+    private static List<String> listRereadable(LakeClient lake, Terminal out) {
+        var ids = new ArrayList<String>();
         for (Object o : lake.rereadable().getJsonArray("imports")) {
             if (!(o instanceof JsonObject found)) {
                 continue;
             }
             if (Boolean.TRUE.equals(found.getBoolean("available"))) {
-                started.add(lake.reread(found.getString("id"), acceptFewer, with));
+                ids.add(found.getString("id"));
             } else {
                 out.say("The files of import " + ImportIds.abbreviated(found.getString("id"))
                         + " were moved or deleted. Import them again.");
             }
         }
         out.say(
-                started.isEmpty()
+                ids.isEmpty()
                         ? "No imports need re-reading."
-                        : "Re-reading " + TextFormat.number(started.size(), "import") + ".");
-        return started;
+                        : "Re-reading " + TextFormat.number(ids.size(), "import") + ".");
+        if (ids.size() > MAX_QUEUED) {
+            out.say("Only " + MAX_QUEUED + " are queued at a time. If you exit, run this command again for the rest.");
+        }
+        return ids;
     }
 }
