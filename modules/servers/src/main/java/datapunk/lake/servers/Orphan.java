@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A server that still runs although its lake was killed. Found by its pid file, if it really serves this folder. */
 final class Orphan {
@@ -30,11 +31,12 @@ final class Orphan {
                 + " and did not stop. Kill it, then start the lake again.");
     }
 
-    /** Kills the processes with this argument. The workers of pgBackRest outlive it until their job is done. */
+    /** Kills the processes with this argument, and their children. The workers of pgBackRest outlive it until their job is done. */
     static void killWorkers(String argument) {
         List<ProcessHandle> workers = ProcessHandle.allProcesses()
                 .filter(handle -> handle.info().arguments().stream()
                         .anyMatch(arguments -> List.of(arguments).contains(argument)))
+                .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
                 .toList();
         workers.forEach(ProcessHandle::destroyForcibly);
         workers.forEach(Orphan::ended);

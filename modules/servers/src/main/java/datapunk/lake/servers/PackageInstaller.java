@@ -50,6 +50,15 @@ enum PackageInstaller {
         };
     }
 
+    /** The start of a list of sources for versions that the system no longer has. */
+    String describeOlderSource() {
+        return switch (this) {
+            case APT -> "apt.postgresql.org or ";
+            case DNF -> "yum.postgresql.org or ";
+            case BREW, PACMAN -> "";
+        };
+    }
+
     String pgBackRest() {
         return command + " pgbackrest";
     }

@@ -83,26 +83,34 @@ public final class PostgresFolder {
         return OsAccount.of(folder, data());
     }
 
-    boolean isNew() {
+    /** Whether it has no data yet. */
+    public boolean isNew() {
         return !Files.exists(data());
     }
 
     /** The installation for the data: the same major version, or the newest one for a new folder. */
     ServerSearch.Postgres installation(ServerSearch search) throws IOException {
         if (isNew()) {
-            return search.newest().orElseThrow(() -> missing(search));
+            return search.newest().orElseThrow(() -> missing(search.findings().getFirst()));
         }
-        Path version = data().resolve("PG_VERSION");
-        if (!Files.exists(version)) {
+        int major = readMajor();
+        return search.ofMajor(major).orElseThrow(() -> missing(search.findFor(major, data())));
+    }
+
+    /** The major version of PostgreSQL that the existing data needs. */
+    public int readMajor() throws IOException {
+        Path file = data().resolve("PG_VERSION");
+        String version = Files.notExists(file) ? "" : Files.readString(file).strip();
+        if (!version.matches("\\d{1,4}")) {
             throw new ServerException(
                     data() + " is not a PostgreSQL data folder. Move it elsewhere and start the lake again.");
         }
-        int major = Integer.parseInt(Files.readString(version).strip());
-        return search.ofMajor(major)
-                .orElseThrow(() -> new ServerException(
-                        "The data in " + data() + " requires PostgreSQL " + major
-                                + " with PostGIS, which is not installed.",
-                        search.installer().postgres(major)));
+        return Integer.parseInt(version);
+    }
+
+    /** Creates the data with this installation instead of the preferred one. */
+    public void create(ServerSearch.Postgres postgres) throws IOException {
+        create(postgres, account(), ServerSettings.forLake());
     }
 
     /** Creates the data folder under another name and renames it, because initdb alone is not atomic. */
@@ -133,6 +141,9 @@ public final class PostgresFolder {
 
     /** Stops a server that a killed lake left running in this folder. */
     void stopOrphan() throws IOException {
+        if (Files.exists(folder.resolve("password"))) {
+            Orphan.killWorkers("--pwfile=" + folder.resolve("password")); // initdb
+        }
         if (Files.exists(programPidFile())) {
             Orphan.stop(programPidFile(), folder, List.of("INT", "QUIT"));
             Orphan.killWorkers("--pg1-path=" + data());
@@ -165,8 +176,7 @@ public final class PostgresFolder {
         return words;
     }
 
-    private static ServerException missing(ServerSearch search) {
-        ServerSearch.Finding finding = search.findings().getFirst();
+    private static ServerException missing(ServerSearch.Finding finding) {
         return new ServerException(finding.sentence(), finding.mend());
     }
 }

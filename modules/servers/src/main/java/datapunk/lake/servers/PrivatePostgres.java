@@ -33,6 +33,9 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
     private final FolderLock folderLock;
     private final PostgresFolder folder;
     private final String password;
+    /** Where a server that only this process may read keeps its port. */
+    private Optional<PostgresFolder> isolation = Optional.empty();
+
     private int port;
     private @Nullable SupervisedProcess supervisedProcess;
 
@@ -50,6 +53,21 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
     /** Starts one with its files in exactly this folder, not in a subfolder. */
     public static PrivatePostgres startIn(Path folder, ServerSettings settings) {
         return launched(FolderLock.acquire(folder), folder, settings, ServerSearch.ofThisMachine(), false);
+    }
+
+    /**
+     * Starts the existing server of a folder read-only, on a port that its usual clients do not know. The caller must
+     * hold the folder's lock, and must see to it that the server is stopped after a kill.
+     *
+     * @param scratch a temporary folder
+     */
+    public static PrivatePostgres startIsolated(Path folder, Path scratch) throws IOException, SQLException {
+        try (var lock = FolderLock.acquire(scratch)) {
+            var server = new PrivatePostgres(lock, new PostgresFolder(folder));
+            server.isolation = Optional.of(new PostgresFolder(scratch));
+            server.launch(ServerSettings.forLake(), ServerSearch.ofThisMachine(), false);
+            return server;
+        }
     }
 
     static PrivatePostgres start(Path home, ServerSettings settings, ServerSearch search) {
@@ -208,7 +226,9 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         supervisedProcess = server;
         boolean prepared = false;
         try {
-            prepare();
+            if (isolation.isEmpty()) {
+                prepare();
+            }
             prepared = true;
         } finally {
             if (!prepared) {
@@ -235,7 +255,8 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
     /** Starts the server, on another port if the remembered one was taken in the meantime. */
     private SupervisedProcess firstAlive(ServerSearch.Postgres postgres, OsAccount account, ServerSettings settings)
             throws IOException {
-        port = PortFile.readOrChoose(folder.portFile());
+        Path portFile = isolation.orElse(folder).portFile();
+        port = PortFile.readOrChoose(portFile);
         for (int attempt = 1; ; attempt++) {
             SupervisedProcess candidate =
                     new SupervisedProcess("postgres", command(postgres, account, settings), folder.log(), SIGNALS);
@@ -245,7 +266,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
             if (attempt == PORTS_TRIED || !candidate.endOfLog().contains("could not bind")) {
                 throw new ServerException("PostgreSQL exited during startup. End of its log: " + candidate.endOfLog());
             }
-            port = PortFile.choose(folder.portFile());
+            port = PortFile.choose(portFile);
         }
     }
 
@@ -256,6 +277,9 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         words.addAll(PostgresOptions.of(settings, port, Files.isDirectory(Path.of("/proc"))));
         words.addAll(PostgresOptions.statementStatistics(postgres.bin()));
         folder.parameters().forEach(parameter -> words.addAll(List.of("-c", parameter)));
+        if (isolation.isPresent()) {
+            words.addAll(List.of("-c", "default_transaction_read_only=on"));
+        }
         return words;
     }
 

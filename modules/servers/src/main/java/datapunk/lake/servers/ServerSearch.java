@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Searches for the servers installed on this machine; asks programs for nothing but their version. */
 public final class ServerSearch {
-    /** Environment variable with the folder of the PostgreSQL programs to use instead of those found. */
+    /** Environment variable with the folders, separated by colons, of the PostgreSQL programs to prefer. */
     public static final String PG_BIN = "LAKE_PG_BIN";
 
     private static final Pattern VERSION = Pattern.compile("(?:PostgreSQL\\)|v=) ?([0-9]+(?:\\.[0-9]+)*)");
@@ -76,10 +77,32 @@ public final class ServerSearch {
      */
     public record Finding(String what, boolean fit, String sentence, String mend) {}
 
-    /** Every PostgreSQL found, newest first; only the one in {@link #PG_BIN} when that is set. */
+    /** Every PostgreSQL found, newest first; only those in {@link #PG_BIN} when that is set. */
     public List<Postgres> postgres() {
-        String forced = environment.getOrDefault(PG_BIN, "");
-        List<Path> bins = forced.isEmpty() ? bins() : List.of(Path.of(forced));
+        return findServers(preferredBins());
+    }
+
+    /** Every PostgreSQL, whether {@link #PG_BIN} names it or not, newest first. */
+    public List<Postgres> findAll() {
+        return findServers(Stream.concat(preferredBins().stream(), bins().stream())
+                .distinct()
+                .toList());
+    }
+
+    private List<Path> preferredBins() {
+        String named = environment.getOrDefault(PG_BIN, "");
+        if (named.isEmpty()) {
+            return bins();
+        }
+        return Files.isDirectory(Path.of(named))
+                ? List.of(Path.of(named))
+                : Stream.of(named.split(":"))
+                        .filter(bin -> !bin.isEmpty())
+                        .map(Path::of)
+                        .toList();
+    }
+
+    private List<Postgres> findServers(List<Path> bins) {
         return bins.stream()
                 .filter(bin -> Files.isExecutable(bin.resolve("postgres")) && Files.isExecutable(bin.resolve("initdb")))
                 .flatMap(bin -> versionOf(bin.resolve("postgres")).stream()
@@ -93,18 +116,25 @@ public final class ServerSearch {
         return postgres().stream().filter(Postgres::postgis).findFirst();
     }
 
-    /** A PostgreSQL with PostGIS of exactly this major version, for data that was created by it. */
+    /**
+     * A PostgreSQL with PostGIS of exactly this major version, for data that was created by it. It need not be in
+     * {@link #PG_BIN}, so that the same environment starts a database before and after its upgrade.
+     */
     public Optional<Postgres> ofMajor(int major) {
-        return postgres().stream()
+        return findAll().stream()
                 .filter(found -> found.postgis() && found.major() == major)
                 .findFirst();
     }
 
     /** The folder of `pg_dump` and `pg_restore` for a server of this major version: the same version, or the next newer. */
     public Optional<Client> client(int major) {
-        String forced = environment.getOrDefault(PG_BIN, "");
+        return findClient(major, preferredBins())
+                .or(() -> postgres().isEmpty() ? Optional.empty() : findClient(major, bins()));
+    }
+
+    private Optional<Client> findClient(int major, List<Path> bins) {
         Map<Integer, Path> found = new TreeMap<>();
-        for (Path bin : forced.isEmpty() ? bins() : List.of(Path.of(forced))) {
+        for (Path bin : bins) {
             if (Files.isExecutable(bin.resolve("pg_dump")) && Files.isExecutable(bin.resolve("pg_restore"))) {
                 versionOf(bin.resolve("pg_dump")).ifPresent(version -> found.putIfAbsent(major(version), bin));
             }
@@ -144,18 +174,41 @@ public final class ServerSearch {
         return List.of(postgresFinding(), redisFinding());
     }
 
+    /** The result for data of this major version. If its programs are missing, it says where to get them. */
+    public Finding findFor(int major, Path data) {
+        return ofMajor(major)
+                .map(ServerSearch::describe)
+                .orElseGet(() -> new Finding(
+                        "postgresql",
+                        false,
+                        "The data in " + data + " requires PostgreSQL " + major
+                                + " with PostGIS, which was not found. The data is not damaged.\nIf it is installed in an unusual place, set "
+                                + PG_BIN + " to its bin folder. If your system no longer has that version, get it from "
+                                + installer().describeOlderSource()
+                                + "conda-forge (micromamba create -p FOLDER -c conda-forge postgresql=" + major
+                                + " postgis).",
+                        installer().postgres(major)));
+    }
+
+    /** The result for an installation that has no PostGIS. */
+    public Finding describeMissingPostgis(Postgres found) {
+        String sentence = "PostgreSQL " + found.version() + " in " + found.bin() + " has no PostGIS.";
+        return new Finding("postgresql", false, sentence, installer().postgis(found.major()));
+    }
+
+    private static Finding describe(Postgres found) {
+        return new Finding(
+                "postgresql", true, "PostgreSQL " + found.version() + " with PostGIS in " + found.bin() + ".", "");
+    }
+
     private Finding postgresFinding() {
         Optional<Postgres> fit = newest();
         if (fit.isPresent()) {
-            Postgres found = fit.get();
-            String sentence = "PostgreSQL " + found.version() + " with PostGIS in " + found.bin() + ".";
-            return new Finding("postgresql", true, sentence, "");
+            return describe(fit.get());
         }
         List<Postgres> all = postgres();
         if (!all.isEmpty()) {
-            Postgres found = all.getFirst();
-            String sentence = "PostgreSQL " + found.version() + " in " + found.bin() + " has no PostGIS.";
-            return new Finding("postgresql", false, sentence, installer().postgis(found.major()));
+            return describeMissingPostgis(all.getFirst());
         }
         if (!environment.getOrDefault(PG_BIN, "").isEmpty()) {
             String sentence =
@@ -189,7 +242,7 @@ public final class ServerSearch {
                         installer().pgBackRest());
     }
 
-    PackageInstaller installer() {
+    private PackageInstaller installer() {
         return PackageInstaller.under(root);
     }
 
@@ -217,6 +270,13 @@ public final class ServerSearch {
     }
 
     private boolean hasPostgis(Path bin, String found) {
+        // A system upgrade can remove PostGIS's library and leave its scripts, which are a package of their own.
+        if (Files.exists(bin.resolve("../lib/plpgsql.so"))
+                && Stream.of(Objects.requireNonNullElse(
+                                bin.resolve("../lib").toFile().list(), new String[0]))
+                        .noneMatch(name -> name.startsWith("postgis-"))) {
+            return false;
+        }
         String major = found.split("\\.", 2)[0];
         return Stream.of(
                         root.resolve("usr/share/postgresql/" + major),

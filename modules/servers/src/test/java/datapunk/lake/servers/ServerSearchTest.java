@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,32 @@ class ServerSearchTest {
         assertEquals(13, forced.newest().orElseThrow().major());
         var wrong = new ServerSearch(root, Map.of(ServerSearch.PG_BIN, "/nowhere"), this::version);
         assertTrue(wrong.findings().getFirst().sentence().contains("/nowhere"));
+    }
+
+    @Test
+    void existingDataFindsItsVersionOutsideTheNamedFolders() throws IOException {
+        Path newer = postgres(18, true);
+        program(newer.resolve("pg_dump"));
+        program(newer.resolve("pg_restore"));
+        var search = new ServerSearch(
+                root, Map.of(ServerSearch.PG_BIN, postgres(13, true) + ":" + postgres(15, true)), this::version);
+        assertEquals(15, search.newest().orElseThrow().major());
+        assertEquals(newer, search.ofMajor(18).orElseThrow().bin());
+        assertEquals(newer, search.client(18).orElseThrow().bin());
+        assertEquals(
+                List.of(18, 15, 13),
+                search.findAll().stream().map(ServerSearch.Postgres::major).toList());
+    }
+
+    @Test
+    void theScriptsOfPostgisDoNotCountWithoutItsLibrary() throws IOException {
+        Path libraries = postgres(15, true).resolveSibling("lib");
+        program(libraries.resolve("plpgsql.so"));
+        var finding = search().findFor(15, root);
+        assertFalse(finding.fit());
+        assertTrue(finding.sentence().contains("apt.postgresql.org or conda-forge"), finding::sentence);
+        program(libraries.resolve("postgis-3.so"));
+        assertTrue(search().findFor(15, root).fit());
     }
 
     @Test
