@@ -31,8 +31,9 @@ final class DatabaseSwap implements AutoCloseable {
 
     private static FolderLock lock(Path data) {
         return FolderLock.tryAcquire(work(data))
-                .orElseThrow(() -> new BackupException(
-                        "Another process is restoring a backup into " + data + ". Wait for it to finish."));
+                .orElseThrow(
+                        () -> new BackupException("Another process is restoring a backup or upgrading the database in "
+                                + data + ". Wait for it to finish."));
     }
 
     /** Exists while a restoration is going on. */
@@ -48,6 +49,11 @@ final class DatabaseSwap implements AutoCloseable {
     /** Where the new database is made: beside the one in use, because they must be on the same disk. */
     static Path fresh(Path data) {
         return current(data).resolveSibling("restored");
+    }
+
+    /** Exists if the database in use was started read-only for an upgrade. A lake must not take that server over. */
+    static Path isolation(Path data) {
+        return work(data).resolve("isolated");
     }
 
     /** The database in use. */
@@ -98,6 +104,9 @@ final class DatabaseSwap implements AutoCloseable {
     private static void forget(Path data) throws IOException {
         if (Files.exists(work(data).resolve(DECISION))) {
             return;
+        }
+        if (Files.exists(isolation(data))) {
+            PrivatePostgres.stopOrphanIn(current(data));
         }
         if (Files.exists(fresh(data))) {
             PrivatePostgres.stopOrphanIn(fresh(data));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,7 @@ public final class LakeRestore {
         FreeSpace.of(folder, data).require(bytes, "the restored lake");
     }
 
-    private void requireUnused() {
+    void requireUnused() {
         if (PrivatePostgres.isUsed(DatabaseSwap.current(data))) {
             throw new BackupException("The database in " + data + " is in use. Stop the lake ("
                     + CommandName.with("stop") + "), wait for any running backup to finish, and try again.");
@@ -187,9 +188,14 @@ public final class LakeRestore {
     }
 
     private Optional<Path> exchange(DatabaseSwap swap, Path fresh) throws IOException {
+        return exchange(swap, fresh, ASIDE);
+    }
+
+    /** Returns where the previous database is now, under a name with this prefix. */
+    Optional<Path> exchange(DatabaseSwap swap, Path fresh, String prefix) throws IOException {
         requireUnused();
         Path current = DatabaseSwap.current(data);
-        Path aside = current.resolveSibling(asideName());
+        Path aside = current.resolveSibling(prefix + TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
         while (Files.exists(aside)) { // another restoration of this second
             aside = aside.resolveSibling(aside.getFileName() + "-2");
         }
@@ -206,10 +212,10 @@ public final class LakeRestore {
         return before ? Optional.of(aside) : Optional.empty();
     }
 
-    /** Whether a folder is the database that an earlier restoration into this data folder has put aside. */
+    /** Whether a folder is the database that an earlier restore or upgrade in this data folder has put aside. */
     public boolean isAside(Path folder) {
         return DurableFiles.folder(DatabaseSwap.current(data)).equals(folder.getParent())
-                && folder.getFileName().toString().startsWith(ASIDE);
+                && (folder.getFileName().toString().startsWith(ASIDE) || PostgresUpgrade.isAside(folder));
     }
 
     /** The folders that earlier restores have set aside. */
@@ -231,11 +237,29 @@ public final class LakeRestore {
         }
         requireUnused();
         try (var swap = DatabaseSwap.begin(data)) {
+            server.programs(); // fails if they are no longer installed
             // Its period in the archive has ended. The next start begins a new one.
             server.setParameters(List.of());
+            if (PostgresUpgrade.isAside(aside)) {
+                renew(aside);
+            }
             return exchange(swap, aside);
         } catch (IOException e) {
             throw failed(data, e);
+        }
+    }
+
+    /** The database from before an upgrade has the identity of its successor, by which caches would confuse them. */
+    private void renew(Path folder) {
+        try (var server = PrivatePostgres.startIn(folder, ServerSettings.forLake())) {
+            var database = Database.at(server.url());
+            Schema.prepare(database);
+            try (Connection connection = database.openChecked()) {
+                RestoredSchema.keepShards(connection, RestoredSchema.readShards(data));
+                RestoredSchema.adopt(connection, folderId, folderId);
+            } catch (SQLException e) {
+                throw database.explain(e);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package datapunk.lake.recovery;
 
 import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.DurableFiles;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.archive.ArchiveConfig;
 import datapunk.lake.recovery.archive.PgBackRest;
@@ -126,6 +127,28 @@ public final class ManagedArchive {
                 new Repository.Folder(archive),
                 Optional.empty(),
                 config.days());
+    }
+
+    /** Fails if archiving is on and pgBackRest does not know the version of a stopped server, whose disk would fill. */
+    public void requireSupported(PostgresFolder other) throws IOException {
+        if (config.archive().isEmpty() && server.parameters().isEmpty()) {
+            return;
+        }
+        PgBackRest.requireInstalled();
+        Path trial = other.path().resolve("trial-archive");
+        Path file = writeConfig(other, trial, "trial");
+        try {
+            new PgBackRest(file, new Programs(other.accountPrefix(), Map.of(), Optional.empty()))
+                    .run(List.of("--stanza=trial", "--no-online", "stanza-create"));
+        } catch (BackupException e) {
+            throw new BackupException(
+                    "The installed pgBackRest cannot archive PostgreSQL " + other.readMajor()
+                            + ". Install a newer one, or clear lake.recovery.archive and start the lake once. "
+                            + e.getMessage(),
+                    e);
+        }
+        DurableFiles.delete(trial);
+        Files.delete(file);
     }
 
     /** The running server, if it archives. */

@@ -1,18 +1,15 @@
 package datapunk.lake.app.cli;
 
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.Logs;
+import datapunk.lake.app.run.ManagedPostgres;
 import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.DatabaseAddress;
-import datapunk.lake.servers.PrivatePostgres;
-import datapunk.lake.servers.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -23,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** Opens psql on the lake's database. */
 @Command(
         name = "db",
-        description = "Open psql on the lake's database.",
+        description = "Open psql on the lake's database, or upgrade its PostgreSQL.",
+        subcommands = DbUpgradeCommand.class,
         footer = {
             "The session is read-only, because direct writes bypass the cache and the indexes.",
             "Example: ${sys:lake.command:-./lake} db -- --csv -c 'select count(*) from fix'"
@@ -48,12 +46,9 @@ final class DbCommand implements Callable<Integer> {
     }
 
     private int psqlOnManagedServer(LakeConfig config) throws IOException {
-        Path home = config.data().resolve("postgres");
-        if (!Files.exists(PrivatePostgres.folderOf(home))) {
-            throw new CommandException(
-                    "There is no lake in " + config.data() + ". If it is in another folder, set LAKE_DATA.");
-        }
-        try (var server = PrivatePostgres.share(home, ServerSettings.forLake())) {
+        var managed = new ManagedPostgres(config);
+        managed.requireExisting();
+        try (var server = managed.share()) {
             return psql(server.url());
         }
     }

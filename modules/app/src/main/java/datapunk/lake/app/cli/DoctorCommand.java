@@ -7,6 +7,7 @@ import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ServerUrls;
+import datapunk.lake.app.run.ManagedPostgres;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.dump.DumpCheck;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,10 +69,14 @@ final class DoctorCommand implements Callable<Integer> {
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding("Java", true, "Java " + Runtime.version() + ".", ""));
         for (Finding found : ServerSearch.ofThisMachine().findings()) {
-            boolean database = found.what().equals(DATABASE);
-            boolean given = (database ? config.databaseUrl() : config.redisUrl()).isPresent();
-            findings.add(
-                    !given ? found : database ? database(config.databaseUrl().orElseThrow()) : redis());
+            if (found.what().equals(DATABASE)) {
+                findings.add(config.databaseUrl()
+                        .map(DoctorCommand::database)
+                        .or(new ManagedPostgres(config)::check)
+                        .orElse(found));
+            } else {
+                findings.add(config.redisUrl().isPresent() ? redis() : found);
+            }
         }
         if (findings.stream().allMatch(f -> f.fit() || f.what().equals(REDIS))) {
             findings.add(backups(config));
@@ -143,7 +149,9 @@ final class DoctorCommand implements Callable<Integer> {
 
     private void say(Finding f) {
         String mark = f.fit() ? "ok" : isOptional(f) ? "absent" : "missing";
-        options.terminal().say(String.format(Locale.ROOT, "  %-8s %s: %s", mark, f.what(), f.sentence()));
+        String[] lines = f.sentence().split("\n", -1);
+        options.terminal().say(String.format(Locale.ROOT, "  %-8s %s: %s", mark, f.what(), lines[0]));
+        Stream.of(lines).skip(1).forEach(line -> options.terminal().say("             " + line));
         if (!f.fit() && !f.mend().isEmpty()) {
             options.terminal().say("             fix it with: " + f.mend());
         }

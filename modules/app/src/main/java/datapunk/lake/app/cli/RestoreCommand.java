@@ -11,6 +11,7 @@ import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.LakeRestore.Restored;
+import datapunk.lake.backup.PostgresUpgrade;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.recovery.restore.RecoveryTarget;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +46,7 @@ final class RestoreCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FROM",
             description = "A backup's folder or its s3:// or gs:// URL, a name shown by backup --list, or what an"
-                    + " earlier restore set aside.")
+                    + " earlier restore or upgrade set aside.")
     private @Nullable String from;
 
     @Option(
@@ -156,7 +157,8 @@ final class RestoreCommand implements Callable<Integer> {
         Optional<Path> aside;
         if (backups.restore().isAside(folder)) {
             aside = backups.restore().takeBack(folder);
-            out.say("The lake is back in the state it had before the restore.");
+            out.say("The lake is back in the state it had before the "
+                    + (PostgresUpgrade.isAside(folder) ? "upgrade." : "restore."));
         } else {
             Backup backup = backups.find(from);
             Restored restored = backups.restore(backup);

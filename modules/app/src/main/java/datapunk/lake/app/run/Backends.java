@@ -11,7 +11,6 @@ import datapunk.lake.recovery.ManagedArchive;
 import datapunk.lake.recovery.RecoveryConfig;
 import datapunk.lake.recovery.RecoveryModule;
 import datapunk.lake.recovery.restore.ScratchServer;
-import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
 import io.vertx.core.Vertx;
@@ -62,10 +61,13 @@ final class Backends implements AutoCloseable {
         });
         config.databaseUrl().ifPresent(url -> steps.print("  PostgreSQL: external (lake.database.url)"));
         String database = config.databaseUrl().orElseGet(() -> {
-            var postgres = steps.run(
-                    "managed PostgreSQL",
-                    () -> PrivatePostgres.share(config.data().resolve("postgres"), ServerSettings.forLake()));
+            var managed = new ManagedPostgres(config);
+            var postgres = steps.run("managed PostgreSQL", managed::share);
             own.push(postgres);
+            managed.suggestUpgrade().ifPresent(notice -> {
+                steps.print("  Notice: " + notice);
+                Logs.notice(notice);
+            });
             return postgres.url();
         });
         config.redisUrl().ifPresent(url -> steps.print("  Redis: external (lake.redis.url)"));

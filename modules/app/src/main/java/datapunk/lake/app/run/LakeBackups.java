@@ -17,7 +17,6 @@ import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
-import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.store.audit.BackupEntries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,6 +60,7 @@ public final class LakeBackups {
 
     /** Works on the lake's database, which is started for that time if it is managed and not running. */
     private <T> T withDatabase(Function<BackedUpLake, T> work) {
+        LakeRestore.settle(config.data());
         Path home = config.data().resolve("postgres");
         if (!Files.exists(config.data())
                 || config.databaseUrl().isEmpty() && !Files.exists(PrivatePostgres.folderOf(home))) {
@@ -68,12 +68,12 @@ public final class LakeBackups {
                     "No lake found in " + config.data() + ". If it is elsewhere, set LAKE_DATA to its folder.");
         }
         openLog();
-        LakeRestore.settle(config.data());
+
         if (config.databaseUrl().isPresent()) {
             return orderly(() -> work.apply(lake(config, config.databaseUrl().get(), Version.text())));
         }
         return orderly(() -> {
-            var server = PrivatePostgres.share(home, ServerSettings.forLake());
+            var server = new ManagedPostgres(config).share();
             try {
                 return work.apply(lake(config, server.url(), Version.text()));
             } finally {
