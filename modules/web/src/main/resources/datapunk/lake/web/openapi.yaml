@@ -1613,6 +1613,7 @@ paths:
       x-access: member
       summary: Download an email as an .eml file. Secrets are not masked.
       parameters:
+        - {$ref: '#/components/parameters/LakeEndMark'}
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
       responses:
         '200':
@@ -1628,6 +1629,7 @@ paths:
       x-access: member
       summary: Download an attachment or inline image. Secrets are not masked.
       parameters:
+        - {$ref: '#/components/parameters/LakeEndMark'}
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
         - {name: part, in: path, required: true, description: The `part` of an attachment., schema: {type: integer, minimum: 0}}
       responses:
@@ -1860,6 +1862,7 @@ paths:
         at a time, and a process three (`exports-busy`). Unknown parameters are refused. `docs/using/export.md` describes the
         files.
       parameters:
+        - {$ref: '#/components/parameters/LakeEndMark'}
         - name: kind
           in: query
           description: |
@@ -5791,6 +5794,13 @@ components:
       in: header
       description: The `ETag` of the client's cached response.
       schema: {type: string}
+    LakeEndMark:
+      name: Lake-End-Mark
+      in: header
+      description: |
+        A random text. The response repeats this header, and its body ends with the text only if it is complete. Check
+        and remove it, because a proxy may end a failed download normally.
+      schema: {type: string, pattern: '^[A-Za-z0-9-]{16,64}$'}
     LakeGeneration:
       name: Lake-Generation
       in: header

@@ -16,6 +16,7 @@ import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
 import datapunk.lake.web.export.ListPages;
 import datapunk.lake.web.export.RecordShape;
+import datapunk.lake.web.response.EndMark;
 import datapunk.lake.web.response.ResponseStream;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Context;
@@ -125,6 +126,7 @@ public final class ExportRoutes {
     }
 
     private void send(RoutingContext ctx, ExportLinks.Permit permit, ExportRequest request) {
+        EndMark.accept(ctx);
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         String file =
                 "lake-" + request.name() + "-" + LocalDate.ofInstant(now, ZoneOffset.UTC) + "." + request.extension();

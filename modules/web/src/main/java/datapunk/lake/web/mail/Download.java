@@ -1,6 +1,7 @@
 package datapunk.lake.web.mail;
 
 import datapunk.lake.bus.mail.MailApi.MailFile;
+import datapunk.lake.web.response.EndMark;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -25,6 +26,7 @@ final class Download {
     }
 
     static Future<Void> send(RoutingContext ctx, MailFile file) {
+        EndMark.accept(ctx);
         return ctx.vertx().executeBlocking(file.content()::open, false).compose(in -> {
             var download = new Download(ctx, Objects.requireNonNull(in));
             ctx.response()
@@ -53,7 +55,7 @@ final class Download {
                     if (ctx.response().closed()) {
                         done.complete();
                     } else if (chunk.length == 0) {
-                        ctx.response().end().onComplete(_ -> done.complete());
+                        ctx.response().end(EndMark.read(ctx.response())).onComplete(_ -> done.complete());
                     } else {
                         // A write fails when the client has gone, which is no error.
                         ctx.response().write(Buffer.buffer(chunk)).onComplete(_ -> next(), _ -> done.complete());

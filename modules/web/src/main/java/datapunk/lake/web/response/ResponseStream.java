@@ -81,7 +81,7 @@ public final class ResponseStream extends OutputStream {
     public void end(Runnable beforeEnd) throws IOException {
         send(last -> {
             beforeEnd.run();
-            return response.end(last);
+            return response.end(last.appendString(EndMark.read(response)));
         });
         awaitSent();
     }
