@@ -54,12 +54,28 @@ with_users() { # the modules given, and those whose pom names one of them, and s
   echo "$*"
 }
 
-use_newer_postgres() { # for the tests of a newer pg_restore, which are skipped without it
+use_newer_postgres() { # for the tests of a newer pg_restore and of db upgrade, which are skipped without it
   [ -z "${LAKE_TEST_NEWER_PG_BIN:-}" ] || return 0
   have micromamba || { say "micromamba is missing, so the tests with PostgreSQL 18 are skipped" && return 0; }
-  [ -x target/postgresql-18/bin/pg_restore ] \
-    || micromamba create -q -y -p "$home/target/postgresql-18" -c conda-forge postgresql=18 >&2
+  [ -f target/postgresql-18/share/extension/postgis.control ] \
+    || micromamba create -q -y -p "$home/target/postgresql-18" -c conda-forge postgresql=18 postgis >&2
   export LAKE_TEST_NEWER_PG_BIN="$home/target/postgresql-18/bin"
+}
+
+use_newer_pgbackrest() { # Debian 13's, unpacked, because that of Debian 12 cannot archive PostgreSQL 18
+  [ -z "${LAKE_TEST_NEWER_PGBACKREST_BIN:-}" ] || return 0
+  have apt-get || { say "apt-get is missing, so the test of db upgrade with an archive is skipped" && return 0; }
+  [ -x target/pgbackrest/usr/bin/pgbackrest ] || (
+    refresh
+    mkdir -p target/pgbackrest/lists/partial && cd target/pgbackrest
+    # shellcheck disable=SC2016
+    apt-get indextargets --format 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $(REPO_URI) trixie main' \
+      'Label: Debian' | head -n 1 >sources.list
+    set -- -q -o "Dir::Etc::sourcelist=$PWD/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$PWD/lists" \
+      -o "Dir::Cache=$PWD"
+    apt-get "$@" update >&2 && apt-get "$@" download pgbackrest >&2 && dpkg -x pgbackrest_*.deb .
+  )
+  export LAKE_TEST_NEWER_PGBACKREST_BIN="$home/target/pgbackrest/usr/bin"
 }
 
 use_seaweedfs() { # for the tests of object storage, which are skipped without it
@@ -235,7 +251,7 @@ fi
 use_build_tools
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
 clear_results
-[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
+[ -z "$all" ] || { use_newer_postgres; use_newer_pgbackrest; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
 if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
