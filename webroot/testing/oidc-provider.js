@@ -35,7 +35,8 @@ function createProvider() {
     cookies: { keys: ['only for tests'] },
     pkce: { required: () => true },
     claims: { email: ['email'], profile: ['preferred_username'] },
-    conformIdTokenClaims: false,
+    // As with Authelia, names are only in the user info.
+    conformIdTokenClaims: true,
     // All users have the same email address, which must not matter.
     findAccount: (_, user) => ({ accountId: user, claims: () => ({ sub: `id-${user}`, preferred_username: user, email: 'home@example.org' }) }),
     // The built-in pages load a font from the internet.

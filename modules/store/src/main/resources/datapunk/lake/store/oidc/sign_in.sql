@@ -5,7 +5,7 @@ with found as (
          where i.lookup_hash = $1
          for no key update of i),
      used as (
-         update oidc_identity i set last_used = now(), label = $4
+         update oidc_identity i set last_used = now(), label = coalesce(nullif($4, ''), i.label)
          from found f where i.shard_key = f.shard_key and i.id = f.id and not f.disabled),
      opened as (
          insert into session (shard_key, secret_hash, browser, oidc_identity)

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ final class IdTokenVerifier {
     private static final int CLOCK_TOLERANCE_SECONDS = 60;
     private static final int MAX_LABEL_LENGTH = 100;
     private static final Set<String> PUBLIC_KEY_TYPES = Set.of("RSA", "EC", "OKP");
+    private static final Map<String, String> CURVE_ALGORITHMS =
+            Map.of("P-256", "ES256", "P-384", "ES384", "P-521", "ES512");
 
     private final Vertx vertx;
     private final String issuer;
@@ -44,16 +47,16 @@ final class IdTokenVerifier {
     /** The identity in a token that one of these keys has signed; fault {@code oidc-failed}. */
     Future<Identity> verify(String token, JsonObject keySet, String nonce) {
         return Future.succeededFuture(token)
-                .map(IdTokenVerifier::decodeClaims)
+                .map(_ -> decodePart(token, 1))
                 .map(claims -> checkClaims(claims, nonce))
                 .compose(identity -> checkSignature(token, keySet).map(identity));
     }
 
-    private static JsonObject decodeClaims(String token) {
+    private static JsonObject decodePart(String token, int index) {
         String[] parts = token.split("\\.", -1);
         require(parts.length == 3, "is not a signed JWT. Turn off token encryption at the provider");
         try {
-            return new JsonObject(Buffer.buffer(Base64.getUrlDecoder().decode(parts[1])));
+            return new JsonObject(Buffer.buffer(Base64.getUrlDecoder().decode(parts[index])));
         } catch (IllegalArgumentException | DecodeException e) {
             throw refuse("is malformed");
         }
@@ -85,7 +88,8 @@ final class IdTokenVerifier {
         return time instanceof Number seconds && seconds.longValue() <= now + CLOCK_TOLERANCE_SECONDS;
     }
 
-    private static String chooseLabel(JsonObject claims) {
+    /** The name to show for these claims; empty if they have none. */
+    static String chooseLabel(JsonObject claims) {
         return Stream.of("preferred_username", "email", "name")
                 .map(claims::getValue)
                 .filter(String.class::isInstance)
@@ -98,9 +102,10 @@ final class IdTokenVerifier {
 
     /** Without an introspection or user info URL, the library accepts only a token whose signature it has verified. */
     private Future<Void> checkSignature(String token, JsonObject keySet) {
+        String algorithm = String.valueOf(decodePart(token, 0).getValue("alg"));
         var options = new OAuth2Options()
                 .setClientId(clientId)
-                .setJwks(selectSigningKeys(keySet))
+                .setJwks(selectSigningKeys(keySet, algorithm))
                 .setJWTOptions(new JWTOptions().setIssuer(issuer).setLeeway(CLOCK_TOLERANCE_SECONDS));
         OAuth2Auth library = OAuth2Auth.create(vertx, options);
         return library.authenticate(new TokenCredentials(token))
@@ -110,14 +115,35 @@ final class IdTokenVerifier {
     }
 
     /** A symmetric key is left out, because anybody could sign with it once it is published. */
-    private static List<JsonObject> selectSigningKeys(JsonObject keySet) {
+    private static List<JsonObject> selectSigningKeys(JsonObject keySet, String algorithm) {
         JsonArray keys = keySet.getValue("keys") instanceof JsonArray all ? all : new JsonArray();
         return keys.stream()
                 .filter(JsonObject.class::isInstance)
                 .map(JsonObject.class::cast)
                 .filter(key -> PUBLIC_KEY_TYPES.contains(String.valueOf(key.getValue("kty"))))
                 .filter(key -> "sig".equals(key.getValue("use", "sig")))
+                .map(key -> adaptKey(key, algorithm))
                 .toList();
+    }
+
+    /** The library drops a key whose certificate has expired, and assumes RS256 or ES256 if a key names no algorithm. */
+    private static JsonObject adaptKey(JsonObject published, String algorithm) {
+        JsonObject key = published.copy();
+        if (key.getValue("n") != null && key.getValue("e") != null) {
+            key.remove("x5c");
+        }
+        if (key.getValue("alg") == null && fitsKey(algorithm, key)) {
+            key.put("alg", algorithm);
+        }
+        return key;
+    }
+
+    private static boolean fitsKey(String algorithm, JsonObject key) {
+        return switch (key.getString("kty")) {
+            case "RSA" -> algorithm.matches("[RP]S(256|384|512)");
+            case "EC" -> algorithm.equals(CURVE_ALGORITHMS.get(String.valueOf(key.getValue("crv"))));
+            default -> algorithm.equals("EdDSA");
+        };
     }
 
     private static void require(boolean condition, String otherwise) {

@@ -6,11 +6,13 @@ import datapunk.lake.bus.store.oidc.IdentityApi.Identity;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.auth.oauth2.OAuth2Auth;
 import io.vertx.ext.auth.oauth2.OAuth2AuthorizationURL;
 import io.vertx.ext.auth.oauth2.OAuth2Options;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +38,10 @@ final class Provider {
 
     /** The parts of a discovery document that the flow needs, and the library's client for them. */
     private record Metadata(
-            String issuer, String authorizationUrl, String tokenUrl, String keysUrl, OAuth2Auth library) {}
+            String issuer, String authorizationUrl, TokenEndpoint tokens, String keysUrl, OAuth2Auth library) {}
+
+    /** Where a code is redeemed, how the secret is sent, and where the access token can be used. */
+    private record TokenEndpoint(String url, boolean needsSecretInForm, Optional<String> userInfoUrl) {}
 
     Provider(Vertx vertx, OidcConfig config) {
         this.vertx = vertx;
@@ -56,7 +61,9 @@ final class Provider {
     /** Exchanges a code for the identity of the user. The keys are fetched only for a code that the provider accepts. */
     Future<Identity> complete(Flow flow, String code) {
         return discover()
-                .compose(metadata -> redeem(metadata, flow, code).compose(token -> verify(metadata, flow, token)))
+                .compose(metadata -> redeem(metadata.tokens(), flow, code)
+                        .map(Provider::extractTokens)
+                        .compose(tokens -> identify(metadata, flow, tokens)))
                 .onComplete(_ -> lastWarning = "", this::warn);
     }
 
@@ -80,6 +87,10 @@ final class Provider {
     }
 
     private Metadata parseMetadata(JsonObject document) {
+        if (document.getValue("issuer") instanceof String template && template.contains("{tenantid}")) {
+            throw ProviderFaults.invalid("The provider's issuer needs the ID of your tenant. Put it in lake.oidc.issuer"
+                    + " in place of \"common\" or \"organizations\".");
+        }
         String issuer = requireUrl(document, "issuer");
         if (!config.isIssuer(issuer)) {
             throw ProviderFaults.invalid(
@@ -90,9 +101,18 @@ final class Provider {
         return new Metadata(
                 issuer,
                 authorizationUrl,
-                requireUrl(document, "token_endpoint"),
+                parseTokenEndpoint(document),
                 requireUrl(document, "jwks_uri"),
                 OAuth2Auth.create(vertx, options));
+    }
+
+    private static TokenEndpoint parseTokenEndpoint(JsonObject document) {
+        return new TokenEndpoint(
+                requireUrl(document, "token_endpoint"),
+                document.getValue("token_endpoint_auth_methods_supported") instanceof JsonArray methods
+                        && methods.contains("client_secret_post")
+                        && !methods.contains("client_secret_basic"),
+                Optional.ofNullable(document.getString("userinfo_endpoint")).filter(OidcConfig::isSecureUrl));
     }
 
     private static String requireUrl(JsonObject document, String field) {
@@ -121,36 +141,76 @@ final class Provider {
         return endpoint + (endpoint.contains("?") ? "&" : "?") + query;
     }
 
-    private Future<String> redeem(Metadata metadata, Flow flow, String code) {
-        var form = Map.of(
-                "grant_type", "authorization_code",
-                "client_id", config.clientId(),
-                "code", code,
-                "code_verifier", flow.verifier(),
-                "redirect_uri", flow.redirectUri());
+    private Future<ProviderHttp.Reply> redeem(TokenEndpoint endpoint, Flow flow, String code) {
+        var grant = Map.of(
+                "grant_type",
+                "authorization_code",
+                "code",
+                code,
+                "code_verifier",
+                flow.verifier(),
+                "redirect_uri",
+                flow.redirectUri());
+        var withClient = new HashMap<>(grant);
+        withClient.put("client_id", config.clientId());
+        if (config.clientSecret().isEmpty() || endpoint.needsSecretInForm()) {
+            config.clientSecret().ifPresent(secret -> withClient.put("client_secret", secret));
+            return http.post(endpoint.url(), Optional.empty(), withClient);
+        }
         Optional<String> credentials = config.clientSecret()
                 .map(secret -> ProviderHttp.encode(config.clientId()) + ":" + ProviderHttp.encode(secret));
-        return http.post(metadata.tokenUrl(), credentials, form).map(Provider::extractToken);
+        // Pocket ID before 2.7 ignores the header if the form names the client, but another provider may require both.
+        return http.post(endpoint.url(), credentials, grant)
+                .compose(first -> first.status() == 200 || isCodeRefused(first)
+                        ? Future.succeededFuture(first)
+                        : http.post(endpoint.url(), credentials, withClient)
+                                .map(second -> second.status() == 200 ? second : first));
     }
 
-    private static String extractToken(ProviderHttp.Reply reply) {
+    private static boolean isCodeRefused(ProviderHttp.Reply reply) {
+        return reply.json()
+                .filter(body -> "invalid_grant".equals(body.getValue("error")))
+                .isPresent();
+    }
+
+    private static JsonObject extractTokens(ProviderHttp.Reply reply) {
         JsonObject body = reply.json().orElseGet(JsonObject::new);
-        if (reply.status() == 200 && body.getValue("id_token") instanceof String token) {
-            return token;
+        if (reply.status() == 200 && body.getValue("id_token") instanceof String) {
+            return body;
         }
         String error = body.getValue("error") instanceof String code && code.matches("\\w{1,50}")
                 ? code
                 : "status " + reply.status();
-        if ("invalid_grant".equals(error)) {
+        if (isCodeRefused(reply)) {
             throw CODE_REFUSED.exception();
         }
         throw ProviderFaults.invalid("The provider issued no ID token (" + error
                 + "). Check lake.oidc.client.id and lake.oidc.client.secret.");
     }
 
-    private Future<Identity> verify(Metadata metadata, Flow flow, String token) {
+    private Future<Identity> identify(Metadata metadata, Flow flow, JsonObject tokens) {
         var verifier = new IdTokenVerifier(vertx, metadata.issuer(), config.clientId(), InstantSource.system());
-        return http.get(metadata.keysUrl()).compose(keys -> verifier.verify(token, keys, flow.nonce()));
+        return http.get(metadata.keysUrl())
+                .compose(keys -> verifier.verify(tokens.getString("id_token"), keys, flow.nonce()))
+                .compose(identity -> flow.isLinking() && identity.label().isEmpty()
+                        ? addName(identity, metadata.tokens().userInfoUrl(), tokens)
+                        : Future.succeededFuture(identity));
+    }
+
+    /** The name is only displayed, so linking succeeds without it. */
+    private Future<Identity> addName(Identity identity, Optional<String> url, JsonObject tokens) {
+        if (url.isEmpty() || !(tokens.getValue("access_token") instanceof String token && token.matches("[!-~]+"))) {
+            return Future.succeededFuture(identity);
+        }
+        return http.getWithToken(url.get(), token)
+                .map(reply -> reply.json()
+                        .filter(claims ->
+                                reply.status() == 200 && identity.subject().equals(claims.getValue("sub")))
+                        .orElseThrow(() -> ProviderFaults.invalid("The provider's user info (status " + reply.status()
+                                + ") does not describe this user, so the identity has no name.")))
+                .map(claims -> new Identity(identity.issuer(), identity.subject(), IdTokenVerifier.chooseLabel(claims)))
+                .onFailure(this::warn)
+                .otherwise(identity);
     }
 
     /** Logs a failure of the provider, unless it repeats the last one. */

@@ -61,6 +61,12 @@ final class ProviderHttp {
                                 + ". Check lake.oidc.issuer.")));
     }
 
+    /** Fetches a resource with an access token. */
+    Future<Reply> getWithToken(String url, String token) {
+        var options = new RequestOptions().setAbsoluteURI(url).putHeader(HttpHeaders.AUTHORIZATION, "Bearer " + token);
+        return send(options, Optional.empty());
+    }
+
     /** Posts a form, with HTTP Basic authentication if there are credentials. */
     Future<Reply> post(String url, Optional<String> credentials, Map<String, String> form) {
         var options = new RequestOptions()

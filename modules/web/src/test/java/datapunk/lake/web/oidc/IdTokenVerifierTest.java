@@ -11,13 +11,21 @@ import datapunk.lake.bus.store.oidc.IdentityApi.Identity;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -27,6 +35,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -152,6 +161,62 @@ class IdTokenVerifierTest {
         String content = describe("HS256", "");
         String token = content + "." + encode(mac.doFinal(content.getBytes(UTF_8)));
         assertRefused(NO_SIGNATURE, token, published);
+        assertRefused(NO_SIGNATURE, token, published.copy().put("k", encode(secret)));
         assertRefused(NO_SIGNATURE, token, JsonObject.of("kty", "oct", "alg", "HS256", "k", encode(secret)));
+    }
+
+    private static String signAs(String algorithm, String jdkName, KeyPair pair) throws GeneralSecurityException {
+        String content = describe(algorithm, "");
+        var signature = Signature.getInstance(jdkName);
+        if (algorithm.equals("PS256")) {
+            signature.setParameter(new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1));
+        }
+        signature.initSign(pair.getPrivate());
+        signature.update(content.getBytes(UTF_8));
+        return content + "." + encode(signature.sign());
+    }
+
+    @Test
+    void aKeyWithoutAnAlgorithmAcceptsOnlyThoseOfItsType() throws GeneralSecurityException {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(384);
+        KeyPair pair = generator.generateKeyPair();
+        var point = ((ECPublicKey) pair.getPublic()).getW();
+        var curve = JsonObject.of("kty", "EC", "crv", "P-384")
+                .put("x", encode(point.getAffineX().toByteArray()))
+                .put("y", encode(point.getAffineY().toByteArray()));
+        String rs512 = signAs("RS512", "SHA512withRSA", key);
+        String es384 = signAs("ES384", "SHA384withECDSAinP1363Format", pair);
+        for (String token : List.of(rs512, es384, signAs("PS256", "RSASSA-PSS", key))) {
+            assertEquals("u1", verify(token, curve, published).subject());
+        }
+        assertRefused(NO_SIGNATURE, rs512, published.copy().put("alg", "RS256"));
+        assertRefused(NO_SIGNATURE, rs512, published.copy().mergeIn(curve));
+        assertRefused(NO_SIGNATURE, es384, curve.copy().mergeIn(published));
+        assertRefused(NO_SIGNATURE, signAs("RS1", "SHA1withRSA", key), published);
+    }
+
+    /** Authentik publishes the certificate with the key, and its default one lasts a year. */
+    @Test
+    void theCertificateOfAKeyMayHaveExpired(@TempDir Path folder) throws GeneralSecurityException, IOException {
+        Path store = folder.resolve("keys.p12");
+        var command = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/keytool", "-keystore", store.toString()));
+        command.addAll(List.of(
+                "-genkeypair -keyalg RSA -keysize 2048 -dname CN=old -startdate -2y -storepass secret".split(" ")));
+        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, keytool.onExit().join().exitValue(), output);
+        var keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
+        var certificate = keys.getCertificate("mykey");
+        var pair = new KeyPair(certificate.getPublicKey(), (PrivateKey) keys.getKey("mykey", "secret".toCharArray()));
+        JsonObject old = published
+                .copy()
+                .put("alg", "RS256")
+                .put("use", "sig")
+                .put("n", encode(((RSAPublicKey) pair.getPublic()).getModulus().toByteArray()))
+                .put("x5c", JsonArray.of(Base64.getEncoder().encodeToString(certificate.getEncoded())));
+        assertEquals("u1", verify(signAs("RS256", "SHA256withRSA", pair), old).subject());
+        assertRefused(NO_SIGNATURE, sign(""), old);
     }
 }

@@ -83,6 +83,12 @@ class ProviderVerticleTest {
     void aWrongDiscoveryDocumentIsExplained() {
         assertRefused(
                 "oidc-failed",
+                "ID of your tenant",
+                response -> response.end(describeProvider()
+                        .put("issuer", issuer + "/{tenantid}/v2.0")
+                        .encode()));
+        assertRefused(
+                "oidc-failed",
                 "issuer is " + issuer + "/other",
                 response -> response.end(
                         describeProvider().put("issuer", issuer + "/other").encode()));
