@@ -1,5 +1,6 @@
 import type { ResponseOf } from '../schema'
-import { getJson, postJson, send } from './http'
+import { loadFile } from './download'
+import { getJson, postJson } from './http'
 
 export type ExportProgress = ResponseOf<'/api/export/progress'>['exports'][number]
 
@@ -14,4 +15,4 @@ export const findExport = async (id: string, signal: AbortSignal): Promise<Expor
   (await getJson<ResponseOf<'/api/export/progress'>>('/api/export/progress', signal)).exports.find((one) => one.id === id)
 
 /** A small export, in memory. */
-export const loadExport = async (query: string, signal: AbortSignal): Promise<Blob> => (await send(`/api/export?${query}`, { signal })).blob()
+export const loadExport = (query: string, signal: AbortSignal): Promise<Blob> => loadFile(`/api/export?${query}`, signal)

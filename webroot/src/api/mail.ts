@@ -1,5 +1,6 @@
 import type { Schemas } from '../schema'
-import { getJson, send } from './http'
+import { loadFile } from './download'
+import { getJson } from './http'
 
 export type Mailbox = Schemas['Mailbox']
 export type ThreadRow = Schemas['MailThreadRow']
@@ -40,6 +41,5 @@ export const content = (id: string, images: boolean, signal: AbortSignal) => get
 
 /** An attachment, or without a part the whole email. */
 export async function file(id: string, part: number | null, signal?: AbortSignal): Promise<Blob> {
-  const response = await send(`${messagePath(id)}/${part === null ? 'original' : `parts/${part}`}`, signal && { signal })
-  return response.blob()
+  return loadFile(`${messagePath(id)}/${part === null ? 'original' : `parts/${part}`}`, signal)
 }

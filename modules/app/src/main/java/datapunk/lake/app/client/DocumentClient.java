@@ -3,6 +3,7 @@ package datapunk.lake.app.client;
 import io.vertx.core.json.JsonObject;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The requests about documents. */
@@ -19,7 +20,7 @@ public record DocumentClient(LakeClient lake) {
 
     /** Starts to download a document. The caller closes the stream. */
     public InputStream open(String id) {
-        return lake.open("/api/documents/" + LakeClient.encoded(id) + "/original")
+        return lake.open("/api/documents/" + LakeClient.encoded(id) + "/original", Map.of())
                 .body();
     }
 

@@ -312,8 +312,10 @@ public final class LakeClient implements AutoCloseable {
     }
 
     /** Starts a download of any size. The caller closes the body. */
-    HttpResponse<InputStream> open(String path) {
-        return exchange(request("GET", path, null), BodyHandlers.ofInputStream(), InputStream::readAllBytes);
+    HttpResponse<InputStream> open(String path, Map<String, String> headers) {
+        HttpRequest.Builder request = request("GET", path, null);
+        headers.forEach(request::header);
+        return exchange(request, BodyHandlers.ofInputStream(), InputStream::readAllBytes);
     }
 
     private interface ProblemReader<T> {

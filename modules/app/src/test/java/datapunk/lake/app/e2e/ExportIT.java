@@ -3,16 +3,21 @@ package datapunk.lake.app.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import datapunk.lake.app.client.ExportClient;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One kind of data leaves the lake by API and command line. */
 @Tag("integrity")
@@ -250,6 +258,51 @@ class ExportIT {
                     members.post("/api/accounts/" + id + "/delete", "{\"name\": \"Ben\"}")
                             .statusCode());
             assertFalse(new String(socket.getInputStream().readAllBytes(), UTF_8).endsWith("\r\n0\r\n\r\n"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"contacts, csv, true", "contacts, parquet, true", "stays, gpx, true", "contacts, csv, false"})
+    void aDownloadThatAProxyCutsAndEndsNormallyFails(String kind, String format, boolean passesMark)
+            throws IOException {
+        var lostBytes = new AtomicInteger();
+        var proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        proxy.createContext("/", exchange -> {
+            var request = lake.request(exchange.getRequestURI().toString());
+            String mark = exchange.getRequestHeaders().getFirst("Lake-End-Mark");
+            HttpResponse<byte[]> response =
+                    fetchBytes(passesMark && mark != null ? request.header("Lake-End-Mark", mark) : request);
+            for (String name : List.of("Lake-End-Mark", "Lake-Export")) {
+                response.headers()
+                        .firstValue(name)
+                        .ifPresent(value -> exchange.getResponseHeaders().set(name, value));
+            }
+            exchange.sendResponseHeaders(response.statusCode(), 0);
+            exchange.getResponseBody()
+                    .write(response.body(), 0, response.body().length - (mark == null ? 0 : lostBytes.get()));
+            exchange.close();
+        });
+        proxy.start();
+        try (var client = new LakeClient(
+                URI.create("http://127.0.0.1:" + proxy.getAddress().getPort()), "unused")) {
+            var exports = new ExportClient(client);
+            var query = Map.of("kind", kind, "format", format);
+            assertEquals(
+                    http.text("/api/export?kind=" + kind + "&format=" + format),
+                    new String(exports.start(query).body().readAllBytes(), UTF_8));
+            lostBytes.set(50);
+            assertThrows(EOFException.class, exports.start(query).body()::readAllBytes);
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    private static HttpResponse<byte[]> fetchBytes(HttpRequest.Builder request) throws IOException {
+        try {
+            return new MediaLake(lake).send(request);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
         }
     }
 
