@@ -6,6 +6,7 @@ import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.app.monitoring.MonitoringModules;
+import datapunk.lake.app.net.SystemResolver;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupConfig;
 import datapunk.lake.backup.BackupModule;
@@ -116,7 +117,7 @@ public final class RunningLake implements AutoCloseable {
             MonitoringConfig monitoring = config.monitoring();
             var telemetry = new Telemetry(monitoring.detailedMetrics(), monitoring.traces(), version);
             closeables.push(telemetry);
-            Vertx vertx = telemetry.vertx(new VertxOptions().setPreferNativeTransport(true));
+            Vertx vertx = SystemResolver.install(telemetry.vertx(new VertxOptions().setPreferNativeTransport(true)));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx, telemetry.tracing(), config.createResultMemory());
             var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());

@@ -1,4 +1,4 @@
-/** TLS options that the clients of PostgreSQL, Redis and the cluster services share. */
+/** TLS options that the clients of other servers share. */
 @NullMarked
 package datapunk.lake.bus.tls;
 

@@ -4,6 +4,7 @@ import datapunk.lake.app.cli.demo.DemoRegistry;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.net.SystemResolver;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.spec.ClusterFile;
 import datapunk.lake.model.program.CommandName;
@@ -60,7 +61,7 @@ final class ClusterOptions {
                 .setEventLoopPoolSize(1)
                 .setMaxEventLoopExecuteTime(Duration.ofMinutes(1).toNanos()) // it loads TLS
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-        try (var client = new ClusterClient(vertx, file)) {
+        try (var client = new ClusterClient(SystemResolver.install(vertx), file)) {
             return action.run(client);
         } finally {
             vertx.close().await();
