@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 final class PostgresOptions {
     private static final long MB = 1L << 20;
 
+    /** Parallel queries fail when /dev/shm is full, and a container's has 64 MB. System V memory is not kept there. */
+    private static final long MIN_SHM_BYTES = 512 * MB;
+
     private PostgresOptions() {}
 
     /** Arguments after `postgres -D DATA`. */
@@ -27,6 +30,9 @@ final class PostgresOptions {
         set(words, "random_page_cost", "1.1");
         if (linux) {
             set(words, "effective_io_concurrency", "200");
+        }
+        if (linux && Path.of("/dev/shm").toFile().getTotalSpace() < MIN_SHM_BYTES) {
+            set(words, "dynamic_shared_memory_type", "sysv");
         }
         set(words, "jit", "off");
         set(words, "timezone", "UTC");
