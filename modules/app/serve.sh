@@ -9,6 +9,8 @@ registered() { # whether the process with this id was serving and had not begun 
   grep -qsx "pid=$1" "$data"/run/*.properties
 }
 
+registrations() { cksum "$data"/run/*.properties 2>/dev/null || true; }
+
 restart_failed() { # whether a start after a crash has failed; one that succeeds removes the crashed process's file
   case "$code" in 0 | 129 | 130 | 143) return 1 ;; esac
   [ -n "$crashed" ] && registered "$crashed"
@@ -48,9 +50,10 @@ serve() { # serve COMMAND…: returns how it ended
   trap 'pass_on 130' INT
   trap 'pass_on 143' TERM
   while :; do
+    earlier=$(registrations) # In a restarted container, an old file often has the id of the new process.
     run_once "$@"
     [ -z "$stopped" ] || return "$stopped"
-    if registered "$process"; then
+    if registered "$process" && [ "$(registrations)" != "$earlier" ]; then
       crashed=$process
     else
       restart_failed || return "$code"
