@@ -7,11 +7,14 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.servers.FolderLock;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ProcessLiveness;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -48,9 +51,8 @@ final class StopCommand implements Callable<Integer> {
         for (RunningProcess one : meant) {
             stop(one.pid());
         }
-        if (running.isEmpty() && !PrivatePostgres.isUsed(PrivatePostgres.folderOf(config.data()))) {
-            PrivatePostgres.stopOrphan(config.data());
-            PrivateRedis.stopOrphan(config.data());
+        if (running.isEmpty()) {
+            stopLeftoverServers(config.data());
         }
         String which = meant.size() > 1 ? meant.size() + " processes " : "";
         out.say(
@@ -67,6 +69,19 @@ final class StopCommand implements Callable<Integer> {
                     .encode());
         }
         return 0;
+    }
+
+    /** Stops the servers that a killed command has left, unless another one is using them. */
+    private static void stopLeftoverServers(Path data) {
+        Path postgres = PrivatePostgres.folderOf(data.resolve("postgres"));
+        if (Files.isDirectory(postgres) && !PrivatePostgres.isUsed(postgres)) {
+            FolderLock.tryAcquire(postgres).ifPresent(lock -> {
+                try (lock) {
+                    PrivatePostgres.stopOrphanIn(postgres);
+                    PrivateRedis.stopOrphan(data.resolve("redis"));
+                }
+            });
+        }
     }
 
     /** Stops joined processes before the first one, so that the first one watches over the servers until the end. */
