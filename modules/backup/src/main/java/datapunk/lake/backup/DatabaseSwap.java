@@ -37,7 +37,7 @@ final class DatabaseSwap implements AutoCloseable {
     }
 
     /** Exists while a restoration is going on. */
-    private static Path work(Path data) {
+    static Path work(Path data) {
         return data.resolve("restoring");
     }
 

@@ -68,7 +68,9 @@ public final class PostgresUpgrade {
                 prepare(target);
                 requirement.check(fresh);
                 rows = copy(target);
-                inheritAccess();
+                inheritPort();
+                inheritOwner();
+                DurableFiles.forceNames(fresh.path());
             } catch (IOException | SQLException | FaultException | BackupException | ServerException e) {
                 throw new BackupException("The database was not upgraded, and is unchanged. " + e.getMessage(), e);
             } finally {
@@ -89,7 +91,8 @@ public final class PostgresUpgrade {
         restore.progress().at("creating the new database", 0);
         DurableFiles.write(fresh.path().resolve("secret"), current.secret() + "\n");
         Files.setPosixFilePermissions(fresh.path().resolve("secret"), PosixFilePermissions.fromString("rw-------"));
-        fresh.create(target);
+        inheritOwner();
+        fresh.create(target, current);
     }
 
     /** The two servers run one after the other, so that a small machine has enough memory. */
@@ -117,13 +120,17 @@ public final class PostgresUpgrade {
         return rows;
     }
 
-    /** Keeps the port, for SQL clients, and the owner, if root upgrades the lake of another user. */
-    private void inheritAccess() throws IOException {
+    /** SQL clients may know the port. */
+    private void inheritPort() throws IOException {
         Path port = current.path().resolve("port");
         if (Files.exists(port)) {
             DurableFiles.write(fresh.path().resolve("port"), Files.readString(port));
         }
-        if (!Files.getOwner(current.data()).equals(Files.getOwner(fresh.data()))) {
+    }
+
+    /** For root, when it upgrades the lake of another user. */
+    private void inheritOwner() throws IOException {
+        if (!Files.getOwner(current.data()).equals(Files.getOwner(DatabaseSwap.work(data)))) {
             Shell.Result result = Shell.run(
                     "chown",
                     "-R",
@@ -134,7 +141,6 @@ public final class PostgresUpgrade {
                 throw new IOException(result.output());
             }
         }
-        DurableFiles.forceNames(fresh.path());
     }
 
     private Runnable watch(String step, LongSupplier bytes) throws IOException {

@@ -45,6 +45,8 @@ public record OsAccount(String how, List<String> prefix) {
     void give(Path file) {
         if (how.equals("account")) {
             Shell.run("chown", POSTGRES + ":" + POSTGRES, file.toString());
+        } else if (how.equals("owner")) {
+            Shell.run("chown", "--reference=" + file.getParent(), file.toString());
         }
     }
 

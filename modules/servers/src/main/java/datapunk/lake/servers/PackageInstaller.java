@@ -50,12 +50,13 @@ enum PackageInstaller {
         };
     }
 
-    /** The start of a list of sources for versions that the system no longer has. */
+    /** The start of the advice on a version that the system no longer has. It must be built with lz4, like the system's. */
     String describeOlderSource() {
         return switch (this) {
-            case APT -> "apt.postgresql.org or ";
-            case DNF -> "yum.postgresql.org or ";
-            case BREW, PACMAN -> "";
+            case APT -> "add the repository apt.postgresql.org, or ";
+            case DNF -> "add the repository yum.postgresql.org, or ";
+            case BREW -> "get it from postgresapp.com, or ";
+            case PACMAN -> "";
         };
     }
 

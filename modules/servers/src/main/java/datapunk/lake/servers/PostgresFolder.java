@@ -108,9 +108,9 @@ public final class PostgresFolder {
         return Integer.parseInt(version);
     }
 
-    /** Creates the data with this installation instead of the preferred one. */
-    public void create(ServerSearch.Postgres postgres) throws IOException {
-        create(postgres, account(), ServerSettings.forLake());
+    /** Creates the data with this installation, under the account of another server, which must own this folder. */
+    public void create(ServerSearch.Postgres postgres, PostgresFolder other) throws IOException {
+        create(postgres, OsAccount.of(folder, other.data()), ServerSettings.forLake());
     }
 
     /** Creates the data folder under another name and renames it, because initdb alone is not atomic. */

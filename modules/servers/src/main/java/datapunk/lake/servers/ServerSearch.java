@@ -183,10 +183,9 @@ public final class ServerSearch {
                         false,
                         "The data in " + data + " requires PostgreSQL " + major
                                 + " with PostGIS, which was not found. The data is not damaged.\nIf it is installed in an unusual place, set "
-                                + PG_BIN + " to its bin folder. If your system no longer has that version, get it from "
+                                + PG_BIN + " to its bin folder. If your system no longer has that version, "
                                 + installer().describeOlderSource()
-                                + "conda-forge (micromamba create -p FOLDER -c conda-forge postgresql=" + major
-                                + " postgis).",
+                                + "copy the data folder to a system that has it, and make a backup there.",
                         installer().postgres(major)));
     }
 

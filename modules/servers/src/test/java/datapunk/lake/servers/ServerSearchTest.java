@@ -96,7 +96,7 @@ class ServerSearchTest {
         program(libraries.resolve("plpgsql.so"));
         var finding = search().findFor(15, root);
         assertFalse(finding.fit());
-        assertTrue(finding.sentence().contains("apt.postgresql.org or conda-forge"), finding::sentence);
+        assertTrue(finding.sentence().contains("apt.postgresql.org"), finding::sentence);
         program(libraries.resolve("postgis-3.so"));
         assertTrue(search().findFor(15, root).fit());
     }
