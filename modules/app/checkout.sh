@@ -70,12 +70,14 @@ maven() {
   mvn -B -ntp -Dstyle.color=never "$@"
 }
 
+build_threads=3
+
 package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its dependencies, with progress
   module=$1
   shift
   log=$home/target/build.log
   begun=$(date +%s)
-  (cd "$home" && exec mvn -B -ntp -T 3 -Dstyle.color=never -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
+  (cd "$home" && exec mvn -B -ntp -T "$build_threads" -Dstyle.color=never -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
     >"$log" 2>&1) &
   maven=$!
   trap 'kill "$maven" 2>/dev/null; exit 130' INT TERM
@@ -89,6 +91,13 @@ package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its depend
   [ ! -t 2 ] || printf '\r\033[K' >&2
   trap - INT TERM
   wait "$maven" || {
+    # In Maven 3.9, threads that wait too long for each other's downloads fail (MNG-7868).
+    if [ "$build_threads" != 1 ] && grep -q '^\[ERROR\].*Could not acquire.* lock' "$log"; then
+      say "parallel downloads blocked each other; continuing with one thread"
+      build_threads=1
+      package "$module" "$@"
+      return
+    fi
     grep '^\[ERROR\]' "$log" | head -n 20 >&2
     die "the build failed. The full output is in $log"
   }
