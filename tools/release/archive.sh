@@ -32,7 +32,8 @@ mkdir -p "$stage/lib" "$stage/config/docker" "$stage/config/monitoring"
 cp -R lake "$jar" README.md docs "$stage"
 cp "$lib/serve.sh" "$lib/aot.sh" "$lib/help.txt" "$stage/lib"
 # Named one by one, and the settings come from the jar: config/ may contain the builder's passwords.
-cp config/docker/Dockerfile config/docker/Dockerfile.dockerignore config/docker/compose.yaml "$stage/config/docker"
+cp config/docker/Dockerfile config/docker/Dockerfile.dockerignore config/docker/compose.yaml \
+  config/docker/entrypoint.sh "$stage/config/docker"
 cp config/monitoring/grafana-dashboard.json config/monitoring/prometheus-rules.yaml "$stage/config/monitoring"
 "$JAVA_HOME/bin/java" -jar "$jar" settings >"$stage/config/lake.properties"
 "$JAVA_HOME/bin/java" -cp "$jar" tools/release/CompleteSbom.java "$lib/target/bom.json" webroot/dist/licences/page.json \
