@@ -117,6 +117,17 @@ use_release() { # for the tests of the archive and of the Compose file, which ar
   export LAKE_TEST_COMPOSE
 }
 
+use_images() { # for the tests of the image, which are skipped without it
+  if can_install && [ "$(uname -m)" = x86_64 ] && unshare --mount --pid --net --fork true 2>/dev/null; then
+    have debootstrap || want debootstrap
+    have ip || want iproute2
+    install
+    export LAKE_TEST_IMAGES="${LAKE_TEST_IMAGES:-$home/target/images}"
+  else
+    say "the tests of the image are skipped, because they need root, apt-get and namespaces on x86-64"
+  fi
+}
+
 use_jacoco() {
   jacoco=$home/target/jacoco
   rm -rf "$jacoco" target/coverage
@@ -252,7 +263,7 @@ use_build_tools
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
 clear_results
 [ -z "$all" ] || { use_newer_postgres; use_newer_pgbackrest; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
-if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
+if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; use_images; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake
