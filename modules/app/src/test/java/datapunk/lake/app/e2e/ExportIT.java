@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -266,7 +267,7 @@ class ExportIT {
     void aDownloadThatAProxyCutsAndEndsNormallyFails(String kind, String format, boolean passesMark)
             throws IOException {
         var lostBytes = new AtomicInteger();
-        var proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", exchange -> {
             var request = lake.request(exchange.getRequestURI().toString());
             String mark = exchange.getRequestHeaders().getFirst("Lake-End-Mark");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
 import io.vertx.core.http.HttpServerResponse;
@@ -26,6 +27,7 @@ class ResponseStreamVerticleTest {
                     case "headWritten" -> true;
                     case "closed" -> false;
                     case "write", "end" -> Future.failedFuture(VertxException.noStackTrace("Connection was closed"));
+                    case "headers" -> MultiMap.caseInsensitiveMultiMap();
                     default -> throw new AssertionError(method);
                 });
     }
