@@ -60,7 +60,7 @@ public final class ManagedPostgres {
     public void requirePrograms() {
         check().filter(finding -> !finding.fit()).ifPresent(finding -> {
             throw new BackupException(finding.sentence()
-                    + (finding.mend().isEmpty() ? "" : "\nInstall the missing version with:  " + finding.mend()));
+                    + (finding.mend().isEmpty() ? "" : "\nInstall the missing version with: " + finding.mend()));
         });
     }
 
