@@ -44,7 +44,9 @@ record FreeSpace(Path folder, long reserve) {
     /** Checks, while something is written, that the reserve has not been used up. */
     void look() {
         if (free() < reserve / 2) {
-            require(0, "more");
+            throw new NoSpaceException("Not enough space left in " + folder + ": " + size(reserve)
+                    + " must stay free for the lake, but only " + size(free())
+                    + " is free. Free up space, or use another disk.");
         }
     }
 
