@@ -3,10 +3,10 @@ package datapunk.lake.backup.dump;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSearch;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,15 +39,15 @@ public final class DumpCheck {
 
     /** Checks that there is a {@code pg_dump} for the private server of a data folder, which need not run. */
     public static Optional<String> privatePrograms(Path data) {
-        Path version = PrivatePostgres.folderOf(data.resolve("postgres")).resolve("data/PG_VERSION");
+        var server = new PostgresFolder(PrivatePostgres.folderOf(data.resolve("postgres")));
         try {
             PostgresClient.find(
-                    Files.exists(version)
-                            ? Integer.parseInt(Files.readString(version).strip())
-                            : ServerSearch.ofThisMachine()
+                    server.isNew()
+                            ? ServerSearch.ofThisMachine()
                                     .newest()
                                     .map(ServerSearch.Postgres::major)
-                                    .orElse(0));
+                                    .orElse(0)
+                            : server.readMajor());
             return Optional.empty();
         } catch (FaultException | IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
