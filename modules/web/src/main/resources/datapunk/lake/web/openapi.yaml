@@ -4108,6 +4108,50 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Kept'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/ingest/owntracks:
+    post:
+      tags: [receivers]
+      operationId: postReittiOwnTracks
+      x-access: device
+      summary: Reitti-compatible endpoint for OwnTracks.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/ingest/overland:
+    post:
+      tags: [receivers]
+      operationId: postReittiOverland
+      x-access: device
+      summary: Reitti-compatible endpoint for Overland.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/ingest/gpslogger:
+    post:
+      tags: [receivers]
+      operationId: postReittiGpsLogger
+      x-access: device
+      summary: Reitti-compatible endpoint for Colota and GPSLogger.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v2/gpslogger/file:
+    post:
+      tags: [receivers]
+      operationId: postReittiFile
+      x-access: device
+      summary: Reitti-compatible endpoint for the GPX files of GPSLogger.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
   /pub:
     post:
       tags: [receivers]
@@ -4207,6 +4251,27 @@ paths:
       responses:
         '200':
           description: The `X-Dawarich-Response` header shows whether the request had a valid key.
+        default: {$ref: '#/components/responses/Problem'}
+    head:
+      tags: [receivers]
+      operationId: dawarichVersion
+      x-access: public
+      summary: Version check of the Dawarich community app.
+      security: []
+      responses:
+        '200':
+          description: The `X-Dawarich-Version` header names the version that the lake is compatible with.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/users/me:
+    get:
+      tags: [receivers]
+      operationId: dawarichUser
+      x-access: device
+      summary: Key check with which the Dawarich community app signs in.
+      security: [{deviceKey: []}]
+      responses:
+        '200':
+          description: The same placeholder user for every key, because a device key has no read access.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/stats:
     get:

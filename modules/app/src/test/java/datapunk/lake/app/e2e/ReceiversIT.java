@@ -172,6 +172,39 @@ class ReceiversIT {
     }
 
     @Test
+    void dawarichsCommunityAppSignsInButReadsNothing() {
+        Phone phone = add("Community", JsonObject.of("app", "dawarich"));
+        var user = new JsonObject(send(phone, "GET", "/api/v1/users/me", "").body());
+
+        assertEquals(1, user.getJsonObject("user").getInteger("id"));
+        assertEquals(
+                Optional.of("1.10.1"),
+                send(phone, "HEAD", "/api/v1/health", "").headers().firstValue("X-Dawarich-Version"));
+        assertEquals(
+                401, send(new Phone("", "wrong"), "GET", "/api/v1/users/me", "").statusCode());
+        assertEquals(405, send(phone, "GET", "/api/v1/points", "").statusCode());
+    }
+
+    @Test
+    void reittisProfileForGpsLoggerSendsAFileWithABareKey() {
+        Phone phone = add("Reitti", JsonObject.of("key", "0b9f6c1e-52d4-4b7a-9a53-7c1e09aa41f0"));
+        var request = HttpRequest.newBuilder(
+                        lake.request("/api/v2/gpslogger/file").build().uri())
+                .header("Authorization", phone.key);
+        String body = """
+                --b
+                Content-Disposition: form-data; name="file"; filename="20240601.gpx"
+
+                <gpx version="1.0"><trk><trkseg><trkpt lat="1" lon="2"><time>2024-06-01T12:00:00Z</time></trkpt>
+                </trkseg></trk></gpx>
+                --b--
+                """;
+
+        assertEquals(200, send(request, "POST", body.replace("\n", "\r\n")).statusCode());
+        assertEquals("06-01 12:00:00 1 2", stored(phone.id));
+    }
+
+    @Test
     void overlandIsKnownByItsKeyWithoutBase64() {
         Phone phone = add("Mode Owntracks", JsonObject.of("app", "other"));
         var request = HttpRequest.newBuilder(lake.request("/in").build().uri())

@@ -58,6 +58,10 @@ final class WriteCases {
                 "POST /api/v1/traccar/points?api_key={credential}",
                 "{'device_id':'phone','location':{'timestamp':'{later}','latitude':{lat},'longitude':{lon}}}");
         addPoint("POST /api/v1/points", FEATURES);
+        addPoint("POST /api/v1/ingest/owntracks?token={credential}", Belongings.LOCATION);
+        addPoint("POST /api/v1/ingest/overland?token={credential}", FEATURES);
+        addPoint("POST /api/v1/ingest/gpslogger", Belongings.LOCATION);
+        addPoint("POST /api/v2/gpslogger/file", Belongings.LOCATION);
         addPoint("POST /pub?u=member&d=tracker-2", Belongings.LOCATION);
         addPoint("POST /api/webhook/{credential}", "{'type':'update_location','data':{'gps':[{lat},{lon}]}}");
         addPoint("GET /logGet/{credential}/{device=tracker-2}" + QUERY, "");

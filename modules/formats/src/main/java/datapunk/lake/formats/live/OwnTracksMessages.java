@@ -89,7 +89,9 @@ final class OwnTracksMessages {
                         .toLowerCase(Locale.ROOT)
                         .contains("phonetrack")
                 && elements.settings().app() != App.PHONETRACK;
-        return recipe || elements.settings().app() == App.COLOTA
+        return recipe
+                        || elements.message().app() == App.COLOTA
+                        || elements.settings().app() == App.COLOTA
                 ? SpeedUnit.METRES_PER_SECOND
                 : SpeedUnit.KILOMETRES_PER_HOUR;
     }

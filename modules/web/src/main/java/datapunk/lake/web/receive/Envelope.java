@@ -49,6 +49,9 @@ final class Envelope {
         String authorization = Objects.toString(headers.get(HttpHeaders.AUTHORIZATION), "");
         if (authorization.regionMatches(true, 0, "Bearer ", 0, 7)) {
             add(authorization.substring(7));
+        } else if (match.path().equals(ReceiverPath.REITTI_FILE) && !authorization.contains(" ")) {
+            // Reitti's profile for GPSLogger sends the key without a scheme.
+            add(authorization);
         }
         add(match.parts().get("key"));
         if (authorization.regionMatches(true, 0, "Basic ", 0, 6)) {

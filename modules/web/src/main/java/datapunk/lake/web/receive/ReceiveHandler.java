@@ -23,6 +23,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,6 +44,14 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     private static final Reply NO_STATISTICS = new Reply(200, "application/json", """
             {"totalDistanceKm":0,"totalPointsTracked":0,"totalReverseGeocodedPoints":0,\
             "totalCountriesVisited":0,"totalCitiesVisited":0,"yearlyStats":[]}""");
+
+    /** Dawarich's community app signs in with this. It files unsent points under the ID, so that must not change. */
+    private static final Reply ANONYMOUS_USER = new Reply(200, "application/json", """
+            {"user":{"id":1,"email":"device@lake.invalid","theme":"light","admin":false}}""");
+
+    /** The responses that need a valid key and reveal nothing else. */
+    private static final Map<ReceiverPath, Reply> CONSTANTS =
+            Map.of(ReceiverPath.STATS, NO_STATISTICS, ReceiverPath.USER, ANONYMOUS_USER);
 
     private static final int LONGEST_IDEMPOTENCY_KEY = 255;
     private static final Pattern ENCODINGS = Pattern.compile("(?i)(identity|(x-)?gzip|zstd|utf-8)?");
@@ -96,6 +105,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
 
     private void receive(RoutingContext ctx, Envelope envelope) {
         ReceiverPath path = envelope.path();
+        Reply constant = CONSTANTS.get(path);
         if (!path.methods().contains(ctx.request().method())) {
             ctx.fail(405);
         } else if (path.equals(ReceiverPath.HEALTH)) {
@@ -107,8 +117,8 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
                     ctx.fail(device.cause());
                 }
             });
-        } else if (path.equals(ReceiverPath.STATS)) {
-            identify(ctx, envelope).onComplete(_ -> send(ctx.response(), path, NO_STATISTICS), ctx::fail);
+        } else if (constant != null) {
+            identify(ctx, envelope).onComplete(_ -> send(ctx.response(), path, constant), ctx::fail);
         } else if (envelope.key().isPresent()) {
             keep(ctx, envelope, identify(ctx, envelope), Optional.empty());
         } else if (path.equals(ReceiverPath.PUSH)) {
