@@ -10,6 +10,7 @@ import datapunk.lake.timeline.move.MoveFinder;
 import datapunk.lake.timeline.move.Preferences;
 import datapunk.lake.timeline.stated.MoveMerger;
 import datapunk.lake.timeline.stated.Rule;
+import datapunk.lake.timeline.stated.StatedStay;
 import datapunk.lake.timeline.stated.Statements;
 import datapunk.lake.timeline.stated.StayMerger;
 import datapunk.lake.timeline.stay.Stay;
@@ -50,7 +51,10 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
     public static Timeline of(
             Track track, Statements stated, List<Correction> corrections, Habits habits, Gazetteer gazetteer) {
         var cleaned = Cleaner.clean(track, corrections);
-        var merged = StayMerger.merge(cleaned.track(), habits.places(), stated.stays());
+        List<StatedStay> located = stated.stays().stream()
+                .flatMap(stay -> stay.locate(cleaned.track()).stream())
+                .toList();
+        var merged = StayMerger.merge(cleaned.track(), habits.places(), located);
         var preferences = Preferences.of(habits.model(), habits.modes(), habits.routes(), corrections);
         var finder = new MoveFinder(track, cleaned.track(), gazetteer, preferences);
         var merger = new MoveMerger(cleaned.track(), finder, stated.moves());

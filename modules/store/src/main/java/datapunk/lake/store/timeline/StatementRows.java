@@ -76,8 +76,9 @@ final class StatementRows {
                         rows.add(row);
                     }
                     if (kind.equals(ObservationKind.STAY.code())) {
-                        int lon = found.getInt(6);
-                        int lat = found.getInt(7);
+                        boolean isLocated = found.getObject(6) != null;
+                        int lon = isLocated ? found.getInt(6) : StatedStay.NO_POSITION;
+                        int lat = isLocated ? found.getInt(7) : StatedStay.NO_POSITION;
                         stays.add(new StatedStay(row.id, row.start, row.end, lon, lat, found.getInt(8)));
                         continue;
                     }

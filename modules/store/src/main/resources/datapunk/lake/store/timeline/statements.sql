@@ -49,5 +49,5 @@ select distinct on (i.t, i.id)
            order by ST_NPoints(p.geom) desc, p.payload desc
            limit 1) end
 from found i
-where i.t_end > i.t and (i.geom is not null or i.kind <> 'stay')
+where i.t_end > i.t and (i.kind <> 'stay' or i.replaced_by is null and (i.geom is not null or i.feed = 'dawarich'))
 order by i.t, i.id, i.stated desc, i.payload desc
