@@ -49,6 +49,10 @@ final class ContentDispatcher {
             readWith(level.exportOriginals(), path, size, in, level);
             return;
         }
+        if (DawarichExtras.include(inside(path), size, level)) {
+            readWith(new DawarichExtras(), path, size, in, level);
+            return;
+        }
         switch (in.packing()) {
             case ZIP -> {
                 if (ZippedDocument.isReadWhole(path, size, in.head(), visitor)) {

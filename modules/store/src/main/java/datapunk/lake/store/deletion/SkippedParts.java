@@ -19,6 +19,8 @@ final class SkippedParts {
             "nmea",
             "swarm",
             "polarsteps",
+            "dawarich",
+            "dawarich-extras",
             "google-settings",
             "sms-backup",
             "telegram",

@@ -1,0 +1,19 @@
+package datapunk.lake.model;
+
+/** Names in the counted elements of a file that the lake evaluates itself. The API does not list them as elements. */
+public final class ElementNames {
+    /** Followed by the name of an element: how many of them the export says that it has, in all its files. */
+    public static final String DECLARED = "#declared:";
+    /** The size of the files with structured data that became documents. */
+    public static final String UNRECOGNISED_BYTES = "#unrecognised-bytes";
+    /** Followed by a path: the size of one of these files. Only the largest are kept. */
+    public static final String UNRECOGNISED_FILE = "#unrecognised:";
+    /** How many of these files are named. */
+    public static final int MAX_UNRECOGNISED_FILES = 5;
+
+    private ElementNames() {}
+    /** Whether this is one of these names. */
+    public static boolean isReserved(String name) {
+        return name.startsWith(DECLARED) || name.startsWith(UNRECOGNISED_FILE) || name.equals(UNRECOGNISED_BYTES);
+    }
+}
