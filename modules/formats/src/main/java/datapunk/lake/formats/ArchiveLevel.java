@@ -61,9 +61,9 @@ final class ArchiveLevel {
         return this;
     }
 
-    /** Opens the files beside this one, unless it was handed in by itself. @param path within the archive */
+    /** Opens the files beside this one. @param path within the archive */
     Workspace.FileOpener siblingOpener(String path) {
-        return name -> isAmongOthers() && siblings(path).test(name)
+        return name -> depth == 0 || siblings(path).test(name)
                 ? opener.open(path.substring(0, path.lastIndexOf('/') + 1) + name)
                 : Optional.empty();
     }

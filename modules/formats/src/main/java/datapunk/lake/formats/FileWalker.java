@@ -54,13 +54,25 @@ public final class FileWalker {
      * @throws IOException when the file cannot be opened or read at all
      */
     public void walk(Path file, String name, ContentVisitor visitor) throws IOException {
-        walk(file, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)));
+        walk(file, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)), Workspace.FileOpener.NONE);
     }
 
-    /** The same for a copy of a file. @param siblings whether a file of this name is beside the original */
-    public void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings) throws IOException {
+    /**
+     * The same for one of several files, which may be a copy.
+     *
+     * @param siblings whether a file of this name is beside the original
+     * @param others opens the files that were handed in beside it; in a folder, those on disk are found without it
+     */
+    public void walk(
+            Path file, String name, ContentVisitor visitor, Predicate<String> siblings, Workspace.FileOpener others)
+            throws IOException {
         try (var steady = SteadyFile.open(file)) {
-            walk(steady, name, visitor, siblings, path -> openRegular(file.resolveSibling(fileName(path))));
+            walk(steady, name, visitor, siblings, path -> {
+                Optional<InputStream> other = others.open(fileName(path));
+                return other.isEmpty() && name.indexOf('/') > 0 && siblings.test(fileName(path))
+                        ? openRegular(file.resolveSibling(fileName(path)))
+                        : other;
+            });
         }
     }
 
@@ -73,7 +85,8 @@ public final class FileWalker {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    private static Optional<InputStream> openRegular(Path file) throws IOException {
+    /** Opens a file, unless it is missing, a link or a device. */
+    public static Optional<InputStream> openRegular(Path file) throws IOException {
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.of(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))
                 : Optional.empty();

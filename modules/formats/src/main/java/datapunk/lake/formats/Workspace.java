@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What a reader of databases needs beyond the stream of its content.
  *
- * @param files opens the files in the same folder by name
+ * @param files opens the files in the same folder, or those handed in with it, by name
  */
 public record Workspace(TemporaryFolders temporary, FileOpener files) {
     /** That of a content without other files. */
@@ -21,5 +21,12 @@ public record Workspace(TemporaryFolders temporary, FileOpener files) {
 
         /** The bytes of a file, which the caller closes; empty if it is missing or out of reach. */
         Optional<InputStream> open(String name) throws IOException;
+
+        /** Whether {@link #open} finds the file. */
+        default boolean canOpen(String name) throws IOException {
+            try (InputStream in = open(name).orElse(null)) {
+                return in != null;
+            }
+        }
     }
 }

@@ -10,4 +10,9 @@ public final class WorkspaceException extends IOException {
     public WorkspaceException(String message, IOException cause) {
         super(message, cause);
     }
+
+    /** The content cannot be read without another file or a key. @param message sentences for the user */
+    public WorkspaceException(String message) {
+        super(message);
+    }
 }

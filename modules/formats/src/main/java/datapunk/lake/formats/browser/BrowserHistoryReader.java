@@ -127,10 +127,9 @@ public final class BrowserHistoryReader implements FormatReader {
     }
 
     /** Warns unless the log is part of the import, where it is either read or reported. */
-    private static void reportLog(Content content, SqliteCopy copy, Sink sink) {
+    private static void reportLog(Content content, SqliteCopy copy, Sink sink) throws IOException {
         String log = content.name() + LOG;
-        if (copy.usesLog()
-                && (content.isAlone() || !isKnownLog(log) || !content.siblings().test(log))) {
+        if (copy.usesLog() && (!isKnownLog(log) || !content.workspace().files().canOpen(log))) {
             sink.assumed("If the browser was running when this file was copied, its latest visits are in a -wal file."
                     + " Import both files in one zip under their original names, or quit the browser and copy the"
                     + " file again.");

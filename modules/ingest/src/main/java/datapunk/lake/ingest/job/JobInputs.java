@@ -1,32 +1,60 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
+import datapunk.lake.formats.FileWalker;
 import datapunk.lake.ingest.source.InputFile;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.objects.LocalCopy;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
 /** Provides the files of one import, one at a time, and waits while their store is unavailable. */
 final class JobInputs {
     private final ImportContext context;
+    private final List<InputPath> inputs;
     private final Set<String> urls;
     private final Retrier retrier;
     private final Cancellation cancellation;
 
     JobInputs(ImportContext context, List<InputPath> inputs, Retrier retrier, Cancellation cancellation) {
         this.context = context;
+        this.inputs = inputs;
         this.urls = InputSource.urls(inputs);
         this.retrier = retrier;
         this.cancellation = cancellation;
     }
 
     InputFile file(InputPath input) {
-        return new InputFile(input, InputSource.among(urls, input, context.walkFunction()));
+        return new InputFile(
+                input, InputSource.among(urls, input, context.walkFunction(), name -> openBeside(input, name)));
+    }
+
+    /** Opens the input with this name in the same folder, if there is exactly one. */
+    private Optional<InputStream> openBeside(InputPath input, String name) throws IOException {
+        String origin = getOrigin(input);
+        String wanted = origin.substring(0, origin.lastIndexOf('/') + 1) + name;
+        List<InputPath> found = inputs.stream()
+                .filter(other -> getOrigin(other).equals(wanted))
+                .distinct()
+                .toList();
+        if (found.size() != 1) {
+            return Optional.empty();
+        }
+        // An open file stays readable when its temporary copy is deleted.
+        try (LocalCopy copy = fetch(found.getFirst(), new ProgressEstimator(0))) {
+            return FileWalker.openRegular(copy.path());
+        }
+    }
+
+    /** Uploads are stored under their hashes, so only their names tell which belong together. */
+    private static String getOrigin(InputPath input) {
+        return input.kept() ? input.name() : input.path();
     }
 
     /**

@@ -5,6 +5,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.Workspace;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoreException.Kind;
@@ -86,17 +87,20 @@ public record InputSource(FileStores stores) {
     }
 
     /**
-     * Reads an object as if the other objects of its import were beside it.
+     * Reads an input as if the other inputs of its import were beside it.
      *
      * @param urls see {@link #urls}
+     * @param others opens the inputs beside this one
      */
-    public static WalkFunction among(Set<String> urls, InputPath input, WalkFunction walk) {
+    public static WalkFunction among(
+            Set<String> urls, InputPath input, WalkFunction walk, Workspace.FileOpener others) {
         if (!urls.contains(input.path())) {
-            return walk;
+            return (file, name, visitor) ->
+                    walk.walk(file, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)), others);
         }
         String folder = input.path().substring(0, input.path().lastIndexOf('/') + 1);
         return (Path file, String name, ContentVisitor visitor) ->
-                walk.walk(file, name, visitor, sibling -> urls.contains(folder + sibling));
+                walk.walk(file, name, visitor, sibling -> urls.contains(folder + sibling), others);
     }
 
     /** The fault for a bucket that a request names and that cannot be listed. */

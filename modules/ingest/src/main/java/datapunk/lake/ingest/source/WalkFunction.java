@@ -3,6 +3,7 @@ package datapunk.lake.ingest.source;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.Workspace;
 import datapunk.lake.formats.archive.ArchiveLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,8 +22,10 @@ public interface WalkFunction {
      */
     void walk(Path file, String name, ContentVisitor visitor) throws IOException;
 
-    /** Reads the copy of a file. @param siblings whether a file of this name is beside the original */
-    default void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings) throws IOException {
+    /** Reads one of several files, which may be a copy; see {@link FileWalker}. */
+    default void walk(
+            Path file, String name, ContentVisitor visitor, Predicate<String> siblings, Workspace.FileOpener others)
+            throws IOException {
         walk(file, name, visitor);
     }
 
@@ -44,9 +47,14 @@ public interface WalkFunction {
             }
 
             @Override
-            public void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings)
+            public void walk(
+                    Path file,
+                    String name,
+                    ContentVisitor visitor,
+                    Predicate<String> siblings,
+                    Workspace.FileOpener others)
                     throws IOException {
-                walker.walk(file, name, visitor, siblings);
+                walker.walk(file, name, visitor, siblings, others);
             }
         };
     }
