@@ -7,7 +7,7 @@ const BRANDS: Record<string, string> = {
   'google.pay': 'Google Pay', 'google.places': 'Google Maps', 'google.play': 'Google Play', 'google.tasks': 'Google Tasks',
   'google.youtube': 'YouTube', 'google.youtube.comments': 'YouTube', 'apple.health': 'Apple Health', 'samsung.health': 'Samsung Health', 'samsung.health.series': 'Samsung Health',
   homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', polarsteps: 'Polarsteps', strava: 'Strava', swarm: 'Swarm',
-  instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
+  imessage: 'iMessage', instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
   spotify: 'Spotify', 'spotify.account': 'Spotify', lastfm: 'Last.fm', 'lastfm.minutes': 'Last.fm', listenbrainz: 'ListenBrainz', netflix: 'Netflix', 'netflix.history': 'Netflix',
   x: 'X (Twitter)', 'x.likes': 'X (Twitter)', 'x.messages': 'X', facebook: 'Facebook', firefox: 'Firefox', safari: 'Safari', fitbit: 'Fitbit',
   'fitbit.csv': 'Fitbit', 'fitbit.day': 'Fitbit', 'fitbit.local': 'Fitbit', 'fitbit.converted': 'Fitbit',

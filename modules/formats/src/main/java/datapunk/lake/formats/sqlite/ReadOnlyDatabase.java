@@ -4,9 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,11 @@ public final class ReadOnlyDatabase implements AutoCloseable {
     private static final int WORK_PER_QUERY = 20;
 
     private final Connection connection;
+    private final Map<List<String>, Lookup> lookups = new HashMap<>();
     private long workLeft;
+
+    /** A query for one row, which is closed with the connection. */
+    private record Lookup(PreparedStatement query, List<String> names) {}
 
     /** Receives a row: its whole numbers as {@link Long}, other numbers as {@link Double}, and texts. */
     @FunctionalInterface
@@ -66,6 +72,8 @@ public final class ReadOnlyDatabase implements AutoCloseable {
             statement.execute("pragma cell_size_check = on");
             // Keeps the intact tables of a damaged schema readable.
             statement.execute("pragma writable_schema = on");
+            // One transaction saves locking the log for each query.
+            statement.execute("begin");
         } catch (SQLException e) {
             connection.close();
             throw e;
@@ -74,10 +82,15 @@ public final class ReadOnlyDatabase implements AutoCloseable {
 
     /** The stored columns of an ordinary table; empty for a view, a virtual table or a missing one. */
     public List<String> columns(String table) throws SQLException {
+        return columns(table, MAX_COLUMNS);
+    }
+
+    /** The same, up to a given number. */
+    public List<String> columns(String table, int limit) throws SQLException {
         List<String> columns = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement("select c.name from pragma_table_list(?1) t,"
                 + " pragma_table_xinfo(?1) c where t.type = 'table' and not t.wr and not c.hidden limit "
-                + MAX_COLUMNS)) {
+                + limit)) {
             query.setString(1, table);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
@@ -90,12 +103,21 @@ public final class ReadOnlyDatabase implements AutoCloseable {
 
     /** One row as {@link #scan} would give it; empty if it is missing or unreadable. */
     public Map<String, Object> row(String table, String columns, String join, long rowId) {
-        try (PreparedStatement query = connection.prepareStatement(select(table, columns, join) + "= ?")) {
-            query.setLong(1, rowId);
-            try (ResultSet rows = query.executeQuery()) {
-                return rows.next() ? values(rows, names(rows)) : Map.of();
+        List<String> key = List.of(table, columns, join);
+        try {
+            Lookup lookup = lookups.get(key);
+            if (lookup == null) {
+                PreparedStatement query = connection.prepareStatement(select(table, columns, join) + "= ?");
+                lookup = new Lookup(query, names(query.getMetaData()));
+                lookups.put(key, lookup);
+            }
+            lookup.query().setLong(1, rowId);
+            try (ResultSet rows = lookup.query().executeQuery()) {
+                return rows.next() ? values(rows, lookup.names()) : Map.of();
             }
         } catch (SQLException e) {
+            // The driver discards a statement that has failed.
+            lookups.remove(key);
             return Map.of();
         }
     }
@@ -137,7 +159,7 @@ public final class ReadOnlyDatabase implements AutoCloseable {
     private boolean readOn(String sql, Cursor cursor, RowConsumer consumer) {
         try (PreparedStatement query = prepare(sql, cursor.last);
                 ResultSet rows = query.executeQuery()) {
-            String[] names = names(rows);
+            List<String> names = names(rows.getMetaData());
             while (rows.next()) {
                 long id = rows.getLong(1);
                 cursor.isComplete &= id > cursor.last;
@@ -152,22 +174,22 @@ public final class ReadOnlyDatabase implements AutoCloseable {
         }
     }
 
-    private static String[] names(ResultSet rows) throws SQLException {
-        String[] names = new String[rows.getMetaData().getColumnCount() + 1];
-        for (int i = 1; i < names.length; i++) {
-            names[i] = rows.getMetaData().getColumnLabel(i);
+    private static List<String> names(ResultSetMetaData columns) throws SQLException {
+        List<String> names = new ArrayList<>();
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+            names.add(columns.getColumnLabel(i));
         }
         return names;
     }
 
-    private static Map<String, Object> values(ResultSet rows, String[] names) throws SQLException {
+    private static Map<String, Object> values(ResultSet rows, List<String> names) throws SQLException {
         Map<String, Object> row = new LinkedHashMap<>();
-        for (int i = 2; i < names.length; i++) {
-            switch (rows.getObject(i)) {
+        for (int i = 1; i < names.size(); i++) {
+            switch (rows.getObject(i + 1)) {
                 case null -> {}
-                case Integer number -> row.put(names[i], number.longValue());
-                case byte[] bytes -> row.put(names[i], new String(bytes, StandardCharsets.UTF_8));
-                case Object value -> row.put(names[i], value);
+                case Integer number -> row.put(names.get(i), number.longValue());
+                case byte[] bytes -> row.put(names.get(i), new String(bytes, StandardCharsets.UTF_8));
+                case Object value -> row.put(names.get(i), value);
             }
         }
         return row;

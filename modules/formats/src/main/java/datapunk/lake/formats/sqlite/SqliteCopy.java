@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +19,10 @@ public final class SqliteCopy implements Closeable {
     private static final int BUFFER = 1 << 18;
     private static final int VERSION_OFFSET = 18;
     private static final int PAGES_OFFSET = 28;
+    private static final int LOG_HEADER = 32;
+    private static final int FRAME_HEADER = 24;
+    /** Where the index of a log has the number of valid frames. */
+    private static final int FRAMES_OFFSET = 16;
 
     private final TemporaryFolders.Folder folder;
     private long bytes;
@@ -92,6 +97,30 @@ public final class SqliteCopy implements Closeable {
     /** Whether bytes are missing at the end. */
     public boolean isCut() {
         return isCut;
+    }
+
+    /** Whether the log is cut, or has changes that SQLite silently passed over. The database must be open with its log. */
+    public boolean isLogDamaged() throws IOException {
+        Path index = folder.path().resolve(NAME + "-shm");
+        try (var log = new RandomAccessFile(folder.path().resolve(NAME + "-wal").toFile(), "r")) {
+            if (log.length() <= LOG_HEADER || !Files.exists(index)) {
+                return log.length() != LOG_HEADER;
+            }
+            int valid = ByteBuffer.wrap(Files.readAllBytes(index))
+                    .order(ByteOrder.nativeOrder())
+                    .getInt(FRAMES_OFFSET);
+            var header = ByteBuffer.allocate(LOG_HEADER);
+            log.readFully(header.array());
+            long frameSize = FRAME_HEADER + Integer.toUnsignedLong(header.getInt(8));
+            long salt = header.getLong(16);
+            boolean isUnfinished = valid == 0;
+            for (long at = LOG_HEADER + (valid * frameSize); at < log.length() && !isUnfinished; at += frameSize) {
+                log.seek(at + 8);
+                // Frames with another salt are left over from before the last checkpoint.
+                isUnfinished = at + FRAME_HEADER > log.length() || log.readLong() == salt;
+            }
+            return isUnfinished;
+        }
     }
 
     /** Whether the database keeps its latest changes in a write-ahead log while it is open. */

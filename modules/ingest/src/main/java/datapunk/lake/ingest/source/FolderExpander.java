@@ -3,6 +3,7 @@ package datapunk.lake.ingest.source;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.formats.imessage.IphoneBackup;
 import datapunk.lake.objects.StoredObject;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.objects.bucket.Buckets;
@@ -93,6 +94,9 @@ public final class FolderExpander {
             return;
         }
         try (Stream<Path> inside = Files.walk(path)) {
+            if (IphoneBackup.isEncrypted(path)) {
+                throw Fault.user("backup-encrypted", IphoneBackup.ENCRYPTED).exception();
+            }
             inside.filter(p -> !Files.isDirectory(p) || Files.isSymbolicLink(p))
                     .sorted()
                     .forEach(p -> files.add(new StoreWriteApi.InputPath(

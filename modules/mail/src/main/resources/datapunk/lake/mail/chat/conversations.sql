@@ -5,7 +5,7 @@ with recursive streams as (
     select s.id as stream, e.parent, e.t
     from streams s
     cross join lateral (
-        select parent, t from item
+        select parent, t from current_item
         where shard_key::bigint = $1::int and stream = s.id and parent between $2::uuid and $3::uuid
         order by parent desc, t desc
         limit 1) e
@@ -13,7 +13,7 @@ with recursive streams as (
     select p.stream, e.parent, e.t
     from ends p
     cross join lateral (
-        select parent, t from item
+        select parent, t from current_item
         where shard_key::bigint = $1::int and stream = p.stream and parent >= $2 and parent < p.parent
         order by parent desc, t desc
         limit 1) e

@@ -23,6 +23,7 @@ final class SkippedParts {
             "dawarich-extras",
             "google-settings",
             "sms-backup",
+            "imessage",
             "telegram",
             ExportLayout.ORIGINALS);
 

@@ -86,7 +86,8 @@ public final class Schema {
             "V071_place_names",
             "V072_album_edits",
             "V073_display_names",
-            "V074_connections");
+            "V074_connections",
+            "V075_imessage");
 
     private Schema() {}
 

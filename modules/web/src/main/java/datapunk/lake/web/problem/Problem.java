@@ -84,6 +84,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("media-type-unknown", 415),
             Map.entry("range-outside", 416),
             Map.entry("file-missing", 422),
+            Map.entry("backup-encrypted", 422),
             Map.entry("idempotency-key-reused", 422),
             Map.entry("media-damaged", 422),
             Map.entry("media-position-kept", 422),
