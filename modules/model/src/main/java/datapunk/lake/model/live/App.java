@@ -17,6 +17,10 @@ public enum App {
     ULOGGER,
     COLOTA,
     DAWARICH,
+    HEALTH_AUTO_EXPORT,
+    HEALTH_CONNECT_WEBHOOK,
+    /** Any scrobbler that speaks the protocol of ListenBrainz. */
+    LISTENBRAINZ,
     /** A program that uses {@code POST /api/observations}. */
     API,
     /** Anything whose JSON a mapping explains. */

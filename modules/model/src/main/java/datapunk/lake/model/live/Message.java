@@ -22,6 +22,9 @@ public record Message(
     /** The parameter that marks a message to Dawarich's address for OwnTracks, where speeds have other units. */
     public static final String AS_DAWARICH = "_dawarich";
 
+    /** The header of Health Auto Export that names its time grouping, and the parameter that holds it. */
+    public static final String GROUPING = "automation-aggregation";
+
     public Message {
         parameters = Map.copyOf(parameters);
     }

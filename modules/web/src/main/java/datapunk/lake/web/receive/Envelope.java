@@ -49,6 +49,8 @@ final class Envelope {
         String authorization = Objects.toString(headers.get(HttpHeaders.AUTHORIZATION), "");
         if (authorization.regionMatches(true, 0, "Bearer ", 0, 7)) {
             add(authorization.substring(7));
+        } else if (match.app() != App.API && authorization.regionMatches(true, 0, "Token ", 0, 6)) {
+            add(authorization.substring(6));
         } else if (match.path().equals(ReceiverPath.REITTI_FILE) && !authorization.contains(" ")) {
             // Reitti's profile for GPSLogger sends the key without a scheme.
             add(authorization);
@@ -67,6 +69,7 @@ final class Envelope {
         if (match.path().equals(ReceiverPath.DAWARICH_OWNTRACKS)) {
             parameters.put(Message.AS_DAWARICH, "true");
         }
+        name(Message.GROUPING, headers.get(Message.GROUPING));
         name("u", headers.get("X-Limit-U"));
         name("d", headers.get("X-Limit-D"));
         name("device", match.parts().get("device"));
