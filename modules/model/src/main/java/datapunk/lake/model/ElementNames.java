@@ -1,5 +1,8 @@
 package datapunk.lake.model;
 
+import java.util.List;
+import java.util.Map;
+
 /** Names in the counted elements of a file that the lake evaluates itself. The API does not list them as elements. */
 public final class ElementNames {
     /** Followed by the name of an element: how many of them the export says that it has, in all its files. */
@@ -12,6 +15,15 @@ public final class ElementNames {
     public static final int MAX_UNRECOGNISED_FILES = 5;
 
     private ElementNames() {}
+    /** The names that start with {@link #UNRECOGNISED_FILE}, the largest file first. */
+    public static List<String> sortUnrecognisedFiles(Map<String, Long> elements) {
+        return elements.entrySet().stream()
+                .filter(element -> element.getKey().startsWith(UNRECOGNISED_FILE))
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
         return name.startsWith(DECLARED) || name.startsWith(UNRECOGNISED_FILE) || name.equals(UNRECOGNISED_BYTES);

@@ -34,10 +34,11 @@ public final class LedgerPrinter {
                 files.add(kept);
             }
         }
-        return new JsonObject()
-                .put("import", ledger.getString("id"))
-                .put("seconds", ledger.getValue("seconds"))
-                .put("files", files);
+        var json = new JsonObject().put("import", ledger.getString("id")).put("seconds", ledger.getValue("seconds"));
+        FindingLines.FIELDS.stream()
+                .filter(ledger::containsKey)
+                .forEach(field -> json.put(field, ledger.getValue(field)));
+        return json.put("files", files);
     }
 
     /** Whether a file could not be read at all. */

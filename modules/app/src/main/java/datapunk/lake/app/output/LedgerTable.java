@@ -111,6 +111,7 @@ public final class LedgerTable {
                 : "";
         lines.add("Import " + ledger.getString("id") + ": " + ledger.getString("status") + seconds
                 + (Boolean.TRUE.equals(ledger.getBoolean("sample")) ? " (sample)" : ""));
+        lines.addAll(FindingLines.format(ledger, width));
         String message = message(ledger);
         if (message != null && rows.stream().noneMatch(row -> message.equals(message(row)))) {
             lines.addAll(TextFormat.wrap(message, "  ", width));

@@ -9,6 +9,7 @@ import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.UnreadContent;
 import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.archive.CountingInputStream;
+import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
@@ -36,6 +37,8 @@ public final class DocumentReader implements FormatReader {
     private static final Pattern TEXT_NAME =
             Pattern.compile("(?i)(^[^.]+|\\.(te?xt|[ct]sv|md|markdown|rst|org|tex|log))(\\.gz)?$");
     private static final Pattern OFFICE_TYPE = Pattern.compile("application/(epub|vnd\\.(openxmlformats|oasis))");
+    private static final Pattern DATA_NAME =
+            Pattern.compile("(?i)\\.(jsonl?|ndjson|xml|[ct]sv|plist|parquet)(\\.gz)?$");
     private static final int TYPE_BYTES = 1 << 20;
 
     @Override
@@ -142,7 +145,19 @@ public final class DocumentReader implements FormatReader {
             }
             long size = content.size() < 0 ? first.length + length.get() : content.size();
             sink.record(item(content, size, first, text));
+            if (isStructured(content, text)) {
+                sink.count(ElementNames.UNRECOGNISED_BYTES, size);
+                sink.count(ElementNames.UNRECOGNISED_FILE + content.path(), size);
+            }
         }
+    }
+
+    /** Whether a program wrote the file for other programs. Web pages, drawings and lists of passwords do not count. */
+    private static boolean isStructured(Content content, DocumentText text) {
+        return !content.isAlone()
+                && !text.isSecret()
+                && (text.type().equals("application/vnd.sqlite3")
+                        || DATA_NAME.matcher(content.name()).find());
     }
 
     /** Takeout adds the notes of Keep as web pages, beside each of them. */

@@ -15,6 +15,7 @@ import datapunk.lake.ingest.gather.ObservationCounter;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.validate.ValidationResult;
 import datapunk.lake.ingest.validate.Validator;
+import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
@@ -150,6 +151,11 @@ final class ContentSink implements Sink {
     @Override
     public void count(String name, long count) {
         elements.merge(name, count, Long::sum);
+        if (name.startsWith(ElementNames.UNRECOGNISED_FILE)) {
+            ElementNames.sortUnrecognisedFiles(elements).stream()
+                    .skip(ElementNames.MAX_UNRECOGNISED_FILES)
+                    .forEach(elements::remove);
+        }
     }
 
     @Override

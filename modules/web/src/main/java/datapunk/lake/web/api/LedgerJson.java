@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.StoreApi.Imports;
+import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -65,6 +66,9 @@ public final class LedgerJson {
                 .put("originals", originals(ledger.originals()));
         ledger.connection().ifPresent(id -> json.put("connection", id.toString()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));
+        if (ledger.status() == Ledger.Status.DONE) {
+            ImportFindings.addTo(json, ledger.files());
+        }
         // An import can have 100,000 files, so each becomes JSON only while it is being encoded.
         return json.put("files", new JsonArray(new AbstractList<JsonObject>() {
             @Override
@@ -95,6 +99,7 @@ public final class LedgerJson {
                 .put("status", RecordJson.toCode(line.status()));
         put(json, line.counts());
         var elements = new TreeMap<>(line.elements());
+        elements.keySet().removeIf(ElementNames::isReserved);
         Long repeated = elements.remove(Ledger.REPEATED_FIXES);
         return json.put("rejects", reasons(line.rejects()))
                 .put("elements", sorted(elements))
