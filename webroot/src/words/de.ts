@@ -16,6 +16,7 @@ import { navigation } from './de-navigation'
 import { browse } from './de-browse'
 import { mail } from './de-mail'
 import { connections } from './de-connections'
+import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
@@ -400,6 +401,7 @@ export const de: Words = {
   people,
   items,
   connections,
+  importFindings,
   immich,
   vitals,
   apiKeys,

@@ -16,6 +16,7 @@ import { navigation } from './en-navigation'
 import { browse } from './en-browse'
 import { mail } from './en-mail'
 import { connections } from './en-connections'
+import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
@@ -397,6 +398,7 @@ export const en = {
   people,
   items,
   connections,
+  importFindings,
   immich,
   vitals,
   apiKeys,

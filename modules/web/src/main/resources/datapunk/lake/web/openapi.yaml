@@ -8542,6 +8542,36 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
+        unrecognised:
+          type: array
+          description: The archives and folders in which most structured data became plain documents. Present only if there are any and the import is done.
+          items:
+            type: object
+            required: [archive, bytes, structuredBytes, largest]
+            properties:
+              archive: {type: string}
+              bytes: {type: integer, description: The unpacked size of the structured data that was not understood.}
+              structuredBytes: {type: integer, description: That of all its structured data.}
+              largest:
+                type: array
+                description: Up to five of these files, the largest first.
+                items:
+                  type: object
+                  required: [path, bytes]
+                  properties:
+                    path: {type: string}
+                    bytes: {type: integer}
+        declared:
+          type: array
+          description: The counts that the archives themselves give, beside the elements found in their files. Present only if there are any and the import is done.
+          items:
+            type: object
+            required: [format, element, declared, found]
+            properties:
+              format: {type: string}
+              element: {type: string}
+              declared: {type: integer}
+              found: {type: integer}
         files: {type: array, items: {$ref: '#/components/schemas/FileLine'}}
     FileLine:
       type: object
