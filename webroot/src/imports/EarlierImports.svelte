@@ -3,10 +3,11 @@
   import { importRows, type ImportRow, partsText } from '../logic/archives'
   import { date } from '../words/format'
   import { foundText, problemOf } from '../logic/handover'
-  import { type FoldedImport, hasEnded } from '../logic/ledger'
+  import { type FoldedImport, hasCountMismatch, hasEnded } from '../logic/ledger'
   import { imports } from '../state/imports.svelte'
   import { w } from '../words'
   import Account from './Account.svelte'
+  import ImportFindings from './ImportFindings.svelte'
 
   /** A quiet list of what was read earlier; each opens to its account. `selected`: the id of the import that is open at first. */
   let { list, selected, few = 8 }: { list: FoldedImport[]; selected: string | undefined; few?: number } = $props()
@@ -21,9 +22,10 @@
     if (first && !hasEnded(first.ledger.status)) return w.connections.states.syncing
     const status = first && !others.length ? w.add.status[first.ledger.status] : undefined
     if (status || archive?.missing.length) return status ?? w.add.incomplete
+    if (together.some((f) => f.ledger.unrecognised)) return w.importFindings.state
     const files = together.flatMap((f) => f.ledger.files)
     const found = foundText(files) || w.add.nothingInside
-    return files.some(problemOf) ? w.add.withProblems(found) : found
+    return files.some(problemOf) || together.some((f) => hasCountMismatch(f.ledger)) ? w.add.withProblems(found) : found
   }
 </script>
 
@@ -39,7 +41,7 @@
       </button>
       {#if isOpen(row)}
         {#if row.archive}<p class="parts" class:dim={!row.archive.missing.length}>{partsText(row.archive)}</p>{/if}
-        {#each row.imports as { ledger, earlier } (ledger.id)}<Account {ledger} {earlier} isNamed={row.imports.length > 1} />{/each}
+        {#each row.imports as { ledger, earlier } (ledger.id)}<ImportFindings {ledger} /><Account {ledger} {earlier} isNamed={row.imports.length > 1} />{/each}
       {/if}
     </li>
   {/each}

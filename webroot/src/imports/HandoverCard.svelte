@@ -18,6 +18,7 @@
   import Account from './Account.svelte'
   import FileList from './FileList.svelte'
   import FoundYears from './FoundYears.svelte'
+  import ImportFindings from './ImportFindings.svelte'
   import { endOf, stateOf } from '../logic/telling'
 
   /** Everything that is handed over and read, told as one thing: how far it is, what is missing, and how it ended. */
@@ -57,6 +58,7 @@
     {@const percent = Math.floor(handover.share * 100)}
     <div class="progress" role="progressbar" aria-label={w.add.progress} aria-valuemin={0} aria-valuemax={100} aria-valuenow={percent}><i style:width="{handover.share * 100}%"></i></div>
   {/if}
+  {#if isOver}{#each handover.ledgers as ledger (ledger.id)}<ImportFindings {ledger} />{/each}{/if}
   {#if told.text}<p class="dim">{told.text}</p>{/if}
   {#if isOver}{#each archivesOf(handover.ledgers, imports.archives) as a (a.name)}<p class="parts" class:dim={!a.missing.length} data-testid="parts">{partsText(a)}</p>{/each}{/if}
   {#if handover.missingRoom !== undefined}

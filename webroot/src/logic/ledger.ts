@@ -31,6 +31,9 @@ export const hasEnded = (s: ImportStatus): boolean => !['queued', 'running', 'wa
 /** Whether anything of an import is in the lake, be it only the copy of a file that could not be read. */
 export const canUndo = (l: Ledger): boolean => ['done', 'failed', 'cancelled'].includes(l.status) && l.stored + l.duplicate + l.originals.files > 0
 
+/** Whether an archive has more or fewer records than it declares. */
+export const hasCountMismatch = (l: Ledger): boolean => l.declared?.some((count) => count.declared !== count.found) ?? false
+
 /** Whether the lake may know where the files of an import are. */
 export const canReadAgain = (l: Ledger): boolean => ['done', 'failed', 'cancelled'].includes(l.status)
 

@@ -2,6 +2,7 @@ import type { Archive, Ledger } from '../api/types'
 import { w } from '../words'
 import { fileName } from '../words/format'
 import { type FileState, foundText } from './handover'
+import { hasCountMismatch } from './ledger'
 
 /** What a card says: a quiet line with its sign, the title, and a sentence. */
 export interface Told {
@@ -59,11 +60,12 @@ export function endOf(h: HandoverState, interrupted: number, years: string | und
   const found = foundText(h.ledgers.flatMap((l) => l.files))
   if (!h.ledgers.length) return { about: w.add.partly, sign: 'bad', title: w.add.filesNeedYou(bad), text: '' }
   if (h.ledgers.some((l) => l.status === 'cancelled')) return { about: w.add.stopped, sign: '', title: found ? w.add.stoppedAt(found) : w.add.stoppedAtOnce, text: '' }
+  if (h.ledgers.some((l) => l.unrecognised)) return { about: h.name, sign: 'bad', title: w.importFindings.title, text: found && w.importFindings.found(found) }
   const [first] = h.files
   if (!found) return { about: bad ? w.add.notRead(first && h.files.length === 1 ? fileName(first.name) : h.name) : w.add.isIn(h.name), sign: bad ? 'bad' : 'ok', title: w.add.nothingFound, text: '' }
   const rejected = h.ledgers.reduce((sum, l) => sum + l.rejected, 0)
   const isKnown = h.ledgers.every((l) => l.read === l.duplicate)
-  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : isKnown ? w.add.nothingNew : w.add.nothingLost
+  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : h.ledgers.some(hasCountMismatch) ? w.importFindings.countsDiffer : isKnown ? w.add.nothingNew : w.add.nothingLost
   const good = h.files.length - bad + h.files.filter((f) => f.isIntact).length
   return { about: h.files.length > 1 && (bad || !h.archive) ? w.add.filesAreIn(good) : w.add.isIn(h.name), sign: 'ok', title: `${[found, ...(years ? [years] : [])].join(', ')}. ${loss}`.trim(), text: '' }
 }

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import type { Ledger } from '../api/types'
+  import { w } from '../words'
+  import { bytes } from '../words/format'
+
+  /** The archives that were mostly not understood, and the comparison with an archive's own counts. */
+  let { ledger }: { ledger: Ledger } = $props()
+
+  const differing = $derived(ledger.declared?.filter((count) => count.declared !== count.found) ?? [])
+  const matching = $derived(ledger.declared?.filter((count) => count.declared === count.found) ?? [])
+</script>
+
+{#each ledger.unrecognised ?? [] as archive (archive.archive)}
+  <div data-testid="unrecognised">
+    <p><b>{w.importFindings.notUnderstood(archive.archive)}</b> {w.importFindings.explain(archive.bytes, archive.structuredBytes)}</p>
+    <ul class="rows">
+      {#each archive.largest as file (file.path)}<li><span>{file.path}</span><span class="dim num">{bytes(file.bytes)}</span></li>{/each}
+    </ul>
+  </div>
+{/each}
+{#if ledger.declared}
+  <div data-testid="declared">
+    {#each differing as count (count)}<p><b>{w.importFindings.differs(count.element, count.declared, count.found)}</b></p>{/each}
+    {#if matching.length}<p class="dim">{w.importFindings.matches(matching)}</p>{/if}
+  </div>
+{/if}
+
+<style>
+  div {
+    margin-block: var(--s8) var(--s16);
+    overflow-wrap: anywhere;
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) max-content;
+    gap: var(--s12);
+    padding-block: var(--s8);
+  }
+</style>
