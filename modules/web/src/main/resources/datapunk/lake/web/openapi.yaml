@@ -4152,6 +4152,28 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Kept'}
         default: {$ref: '#/components/responses/Problem'}
+  /1/validate-token:
+    get:
+      tags: [receivers]
+      operationId: validateListenBrainzToken
+      x-access: public
+      summary: ListenBrainz-compatible check of a device key.
+      security: []
+      responses:
+        '200':
+          description: The field `valid` shows whether the request had a valid key. The user name is a constant.
+        default: {$ref: '#/components/responses/Problem'}
+  /1/submit-listens:
+    post:
+      tags: [receivers]
+      operationId: postListens
+      x-access: device
+      summary: ListenBrainz-compatible endpoint for scrobblers.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
   /pub:
     post:
       tags: [receivers]
@@ -8308,7 +8330,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 60}
         app:
           type: string
-          enum: [owntracks, overland, gpslogger, traccar-client, osmand, traccar-server, home-assistant, phonetrack, ulogger, colota, dawarich, api, webhook, other]
+          enum: [owntracks, overland, gpslogger, traccar-client, osmand, traccar-server, home-assistant, phonetrack, ulogger, colota, dawarich, health-auto-export, health-connect-webhook, listenbrainz, api, webhook, other]
         own: {type: boolean, description: Whether the device's points count towards your timeline. True for a new device.}
         forwards: {type: boolean, description: Whether each sender in its messages becomes a separate device. True for a new Traccar server.}
         friends: {type: boolean, description: Whether it shares locations with the other devices that have this enabled.}

@@ -69,6 +69,9 @@ final class WriteCases {
         addPoint("POST /logPostMultiple/{credential}/{device=tracker-2}", "{'points':[[{lat},{lon},{later}]]}");
         addPoint("GET /log/{app=gpslogger}/{credential}/{device=tracker-2}" + QUERY, "");
         addPoint("POST /log/{app=owntracks}/{credential}/{device=tracker-2}", Belongings.LOCATION);
+        String listen =
+                "{'listen_type':'single','payload':[{'listened_at':{later},'track_metadata':{'track_name':'A'}}]}";
+        cases.add(new Write(Request.of("POST /1/submit-listens", listen).using("phoneKey"), OWN, "item"));
         String observation = "{'time':{later},'lat':{lat},'lon':{lon},'device':'tracker-2'}";
         addPoint("POST /api/observations", observation);
         cases.add(new Write(

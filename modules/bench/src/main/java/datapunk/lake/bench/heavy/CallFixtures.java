@@ -121,7 +121,7 @@ final class CallFixtures {
     }
 
     String chooseToken(ReadOperation operation) {
-        if (operation.name().matches(RECEIVERS + "|/api/v1/.*")) {
+        if (operation.name().matches(RECEIVERS + "|/api/v1/.*|/1/.*")) {
             return deviceKey;
         }
         return operation.name().startsWith("/api/shared")

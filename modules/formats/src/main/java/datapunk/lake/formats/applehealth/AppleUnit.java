@@ -11,7 +11,7 @@ import java.util.Map;
  * @param factor by which a number is multiplied
  * @param offset that is added afterwards
  */
-record AppleUnit(String name, double factor, double offset) {
+public record AppleUnit(String name, double factor, double offset) {
     /** HealthKit writes a percentage as a share of 1. */
     private static final AppleUnit PERCENT = new AppleUnit("%", 100, 0);
 
@@ -43,7 +43,7 @@ record AppleUnit(String name, double factor, double offset) {
     }
 
     /** The unit that is written like this. Millimoles name what they count: {@code mmol<180.15>/L}. */
-    static AppleUnit of(String stated) {
+    public static AppleUnit of(String stated) {
         AppleUnit known = KNOWN.get(stated);
         if (known != null) {
             return known;
@@ -56,7 +56,7 @@ record AppleUnit(String name, double factor, double offset) {
      * The number in the unit of the lake. A converted one has six digits, as Apple writes them, so that it is the same
      * whatever it was converted from.
      */
-    double convert(double value) {
+    public double convert(double value) {
         if (factor == 1 && offset == 0 || this == PERCENT && value > 1) {
             return value;
         }

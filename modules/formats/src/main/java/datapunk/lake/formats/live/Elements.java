@@ -24,7 +24,7 @@ final class Elements implements Sink {
     static final Feed FEED = Feed.measured("live");
 
     /** Parameters that only say who sends, and where to. */
-    static final Set<String> NAMING = Set.of("u", "d", "device", Message.AS_DAWARICH);
+    static final Set<String> NAMING = Set.of("u", "d", "device", Message.AS_DAWARICH, Message.GROUPING);
 
     static final String UNKNOWN = "protocol-unknown";
 

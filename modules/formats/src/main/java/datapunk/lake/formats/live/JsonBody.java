@@ -41,6 +41,8 @@ final class JsonBody {
             list.forEach(values);
         } else if (whole.rejectReason().isEmpty()) {
             values.accept(whole.tree());
+        } else if (first == '{' && RecordLists.areExpected(elements)) {
+            RecordLists.stream(bytes, elements);
         } else if (first != '[' && hasLinesOfObjects(bytes)) {
             lines(bytes, elements, each);
         } else if (first != '[' && first != '{') {
@@ -82,7 +84,7 @@ final class JsonBody {
         }
     }
 
-    private static boolean rejectsRest(Elements elements) {
+    static boolean rejectsRest(Elements elements) {
         boolean full = elements.index() + 1 >= MOST_ELEMENTS;
         if (full) {
             elements.rejectNext("too-many-records", "", "");

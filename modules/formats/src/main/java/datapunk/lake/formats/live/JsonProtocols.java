@@ -59,7 +59,7 @@ final class JsonProtocols {
             elements.decrypt(value, "encrypted_data").ifPresent(this::homeAssistant);
         } else if (value.get("type").text().orElse("").equals("update_location")) {
             homeAssistant(value);
-        } else {
+        } else if (!RecordLists.read(value, elements)) {
             FlatProtocols.json(value, elements);
         }
     }

@@ -24,6 +24,7 @@ public record Understood(App protocol, int elements, boolean encrypted, Map<Stri
             case OWNTRACKS -> json("[]");
             case OVERLAND, COLOTA, API, WEBHOOK, OTHER -> json("{\"result\":\"ok\"}");
             case DAWARICH -> json("{\"data\":[]}");
+            case HEALTH_AUTO_EXPORT, HEALTH_CONNECT_WEBHOOK, LISTENBRAINZ -> json("{\"status\":\"ok\"}");
             case HOME_ASSISTANT -> json("{}");
             case PHONETRACK -> json("{\"done\":1,\"friends\":[]}");
             case ULOGGER -> json("{\"error\":false,\"trackid\":1}");

@@ -63,7 +63,8 @@ public final class ListenBrainzReader implements FormatReader {
         JsonRecords.read(content.bytes(), Set.of(), sink, listen -> write(listen, sink));
     }
 
-    private static void write(JsonElement element, Sink sink) {
+    /** Writes one listen, from an export or from a scrobbler. */
+    public static void write(JsonElement element, Sink sink) {
         sink.count("listens");
         JsonTree listen = element.tree();
         OptionalLong time = TimestampParser.millis(listen.get(TIME).text().orElse(""));

@@ -12,7 +12,8 @@ import java.util.Base64;
 /**
  * What an app has to be told so that it sends to the lake: a code to scan where the app knows one, and values to type.
  *
- * <p>The codes are those of the apps: OwnTracks' inline configuration, the setup links of Overland and Colota,
+ * <p>The codes are those of the apps: OwnTracks' inline configuration, the setup links of Overland, Colota and
+ * Health Auto Export,
  * GPSLogger's link to a profile, and what the scanners in Traccar Client and the Dawarich app read.
  */
 final class AppSetup {
@@ -90,6 +91,13 @@ final class AppSetup {
                                 + " restarts.";
                     case PHONETRACK, ULOGGER, COLOTA -> "the app queues its points and sends them later.";
                     case HOME_ASSISTANT -> "points are lost: Home Assistant does not retry a rest_command.";
+                    case HEALTH_AUTO_EXPORT ->
+                        "the data stays on the phone. Each sync sends yesterday and today; export a longer gap"
+                                + " manually in the app.";
+                    case HEALTH_CONNECT_WEBHOOK ->
+                        "the data stays on the phone. The app catches up on 48 hours; sync a longer gap manually"
+                                + " in the app.";
+                    case LISTENBRAINZ -> "plays are lost unless the scrobbler keeps them and retries.";
                     case DAWARICH, API, WEBHOOK, OTHER ->
                         "points are lost unless the sender keeps them and retries until it gets a 2xx response.";
                 };
@@ -148,7 +156,14 @@ final class AppSetup {
                         "50000"));
             case API -> typed(JsonObject.of("url", lake + "/api/observations", "token", key));
             case HOME_ASSISTANT, WEBHOOK -> typed(JsonObject.of("url", inWithKey));
-            case OTHER -> copied(inWithKey);
+            case HEALTH_AUTO_EXPORT ->
+                link(
+                        "com.HealthExport://automation?url=" + escaped(inWithKey)
+                                + "&name=Lake&format=json&period=none&interval=minutes&aggregatedata=true"
+                                + "&aggregatesleep=false&batchrequests=true&syncinterval=hours&enabled=true",
+                        JsonObject.of("url", inWithKey, "format", "JSON", "period", "Default", "grouping", "Minutes"));
+            case LISTENBRAINZ -> typed(JsonObject.of("url", lake, "token", key));
+            case HEALTH_CONNECT_WEBHOOK, OTHER -> copied(inWithKey);
         };
     }
 

@@ -49,6 +49,11 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     private static final Reply ANONYMOUS_USER = new Reply(200, "application/json", """
             {"user":{"id":1,"email":"device@lake.invalid","theme":"light","admin":false}}""");
 
+    private static final Reply VALID_TOKEN = new Reply(200, "application/json", """
+            {"code":200,"message":"Token valid.","valid":true,"user_name":"lake"}""");
+    private static final Reply INVALID_TOKEN = new Reply(200, "application/json", """
+            {"code":200,"message":"Token invalid.","valid":false}""");
+
     /** The responses that need a valid key and reveal nothing else. */
     private static final Map<ReceiverPath, Reply> CONSTANTS =
             Map.of(ReceiverPath.STATS, NO_STATISTICS, ReceiverPath.USER, ANONYMOUS_USER);
@@ -109,14 +114,12 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
         if (!path.methods().contains(ctx.request().method())) {
             ctx.fail(405);
         } else if (path.equals(ReceiverPath.HEALTH)) {
-            identify(ctx, envelope).onComplete(device -> {
-                if (device.succeeded() || Authenticator.isRefused(device.cause())) {
-                    asDawarich(ctx.response(), device.succeeded());
-                    send(ctx.response(), path, new Reply(200, "application/json", "{\"status\":\"ok\"}"));
-                } else {
-                    ctx.fail(device.cause());
-                }
+            checkKey(ctx, envelope, isValid -> {
+                asDawarich(ctx.response(), isValid);
+                send(ctx.response(), path, new Reply(200, "application/json", "{\"status\":\"ok\"}"));
             });
+        } else if (path.equals(ReceiverPath.TOKEN)) {
+            checkKey(ctx, envelope, isValid -> send(ctx.response(), path, isValid ? VALID_TOKEN : INVALID_TOKEN));
         } else if (constant != null) {
             identify(ctx, envelope).onComplete(_ -> send(ctx.response(), path, constant), ctx::fail);
         } else if (envelope.key().isPresent()) {
@@ -137,6 +140,17 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
                             },
                             ctx::fail);
         }
+    }
+
+    /** Passes on whether the key is valid, or fails the request if that cannot be determined. */
+    private void checkKey(RoutingContext ctx, Envelope envelope, Consumer<Boolean> respond) {
+        identify(ctx, envelope).onComplete(device -> {
+            if (device.succeeded() || Authenticator.isRefused(device.cause())) {
+                respond.accept(device.succeeded());
+            } else {
+                ctx.fail(device.cause());
+            }
+        });
     }
 
     private Future<Device> identify(RoutingContext ctx, Envelope envelope) {

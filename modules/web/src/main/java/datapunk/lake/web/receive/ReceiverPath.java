@@ -29,10 +29,12 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
             new ReceiverPath("/api/v1/health", Set.of(HttpMethod.GET, HttpMethod.HEAD), App.DAWARICH, 0);
     static final ReceiverPath STATS = new ReceiverPath("/api/v1/stats", Set.of(HttpMethod.GET), App.DAWARICH, 0);
     static final ReceiverPath USER = new ReceiverPath("/api/v1/users/me", Set.of(HttpMethod.GET), App.DAWARICH, 0);
+    static final ReceiverPath TOKEN =
+            new ReceiverPath("/1/validate-token", Set.of(HttpMethod.GET), App.LISTENBRAINZ, 0);
     static final ReceiverPath REITTI_FILE = new ReceiverPath("/api/v2/gpslogger/file", POST, App.GPSLOGGER, 0);
     static final ReceiverPath DAWARICH_OWNTRACKS = new ReceiverPath("/api/v1/owntracks/points", POST, App.OWNTRACKS, 0);
 
-    /** The lake's own, and those of Dawarich, Reitti, the OwnTracks Recorder, Home Assistant and PhoneTrack. */
+    /** The lake's own, and those of Dawarich, Reitti, ListenBrainz, the OwnTracks Recorder, Home Assistant and PhoneTrack. */
     public static final List<ReceiverPath> ALL = List.of(
             IN,
             new ReceiverPath("/in/{key}", ANY, App.OTHER, 0),
@@ -49,6 +51,8 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
             // Colota and GPSLogger both send OwnTracks' messages here, with speeds in m/s.
             new ReceiverPath("/api/v1/ingest/gpslogger", POST, App.COLOTA, 0),
             REITTI_FILE,
+            TOKEN,
+            new ReceiverPath("/1/submit-listens", POST, App.LISTENBRAINZ, 0),
             new ReceiverPath("/pub", POST, App.OWNTRACKS, 0),
             new ReceiverPath("/api/webhook/{key}", POST, App.HOME_ASSISTANT, 0),
             new ReceiverPath("/logGet/{key}/{device}", Set.of(HttpMethod.GET), App.PHONETRACK, 0),

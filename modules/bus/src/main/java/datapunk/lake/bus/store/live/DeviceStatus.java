@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.live;
 
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Position;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,10 +27,15 @@ public record DeviceStatus(
     private static final long SHORTEST_SILENCE = 3_600_000;
     private static final long LONGEST_SILENCE = 2 * Fix.DAY;
 
-    /** Whether it has said nothing for twice as long as usual: an hour at least, two days at most. */
+    /**
+     * Whether it has said nothing for twice as long as usual: an hour at least, two days at most. A scrobbler is never
+     * silent, because it sends only while music plays.
+     */
     public boolean isSilent(long now) {
         long limit = Math.clamp(2 * usualSilence.orElse(LONGEST_SILENCE), SHORTEST_SILENCE, LONGEST_SILENCE);
-        return lastMessage.isPresent() && now - lastMessage.getAsLong() > limit;
+        return device.profile().settings().app() != App.LISTENBRAINZ
+                && lastMessage.isPresent()
+                && now - lastMessage.getAsLong() > limit;
     }
 
     /** The charge of a device. @param percent 0 to 100 */
