@@ -212,7 +212,7 @@ final class Fold {
         if (gone > 0) {
             cells.keySet().retainAll(ObservationWriter.cellsOf(kept));
         }
-        totals.write(statements, shard);
+        totals.write(statements, shard, journal.device());
         var fixes = new PendingFixes(cells);
         Counts counts = writer.add(List.of(new Contribution<>(kept, journal.id(), Set.of())), fixes)
                 .getFirst();

@@ -40,13 +40,15 @@ final class SentTotals {
     }
 
     /** Compares the counts with the stored ones. Call it before they are stored themselves. */
-    void write(Statements statements, int shard) throws SQLException {
+    void write(Statements statements, int shard, String device) throws SQLException {
         for (var stream : streams.entrySet()) {
             List<Count> counts = stream.getValue();
             statements.update(
                     "totals_sent",
                     shard,
                     stream.getKey(),
+                    shard,
+                    device,
                     counts.stream().mapToInt(Count::message).toArray(),
                     counts.stream().mapToInt(Count::day).toArray(),
                     counts.stream().mapToLong(Count::start).toArray(),

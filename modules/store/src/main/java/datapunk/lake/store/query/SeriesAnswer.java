@@ -100,11 +100,10 @@ final class SeriesAnswer {
                     out.writeArrayFieldStart("all");
                     Set<String> ofOthers =
                             snapshot.ofOthers(days.stream().map(SourceDay::feed).toList());
-                    rows(
-                            out,
-                            once(days.stream()
-                                    .filter(day -> !ofOthers.contains(day.feed()))
-                                    .toList()));
+                    var own = days.stream()
+                            .filter(day -> !ofOthers.contains(day.feed()))
+                            .toList();
+                    rows(out, once(LiveOverlap.resolve(snapshot, question.kind(), own)));
                     out.writeEndArray();
                 }
             }

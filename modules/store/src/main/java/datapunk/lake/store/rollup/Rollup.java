@@ -4,6 +4,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.block.DaySlice;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * A UTC day of measurements, summed up by equal steps. A measurement counts where it begins, and once if several payloads
@@ -76,6 +77,17 @@ public record Rollup(int minutes, short[] at, int[] n, double[] sum, double[] mi
             filled.copy(count, own ? this : other, own ? i++ : j++);
         }
         return filled.first(count);
+    }
+
+    /** This one without the steps at these indexes. */
+    public Rollup omit(BitSet indexes) {
+        int size = size() - indexes.cardinality();
+        var rest = new Rollup(
+                minutes, new short[size], new int[size], new double[size], new double[size], new double[size]);
+        for (int to = 0, from = indexes.nextClearBit(0); to < size; to++, from = indexes.nextClearBit(from + 1)) {
+            rest.copy(to, this, from);
+        }
+        return rest;
     }
 
     private void copy(int to, Rollup from, int index) {

@@ -1,6 +1,9 @@
 -- Notes which intervals have a latest count that is not their largest. A count that was sent before is a retry.
+-- Health Connect Webhook sends the rest of a day as if it were the whole day, so its largest count always applies.
 with asked as (
     select ?::int as shard, ?::bigint as stream
+    where not exists (select from live_device
+                      where shard_key = ? and id = ? and settings ->> 'app' = 'health-connect-webhook')
 ), sent as (
     select * from unnest(?::int[], ?::int[], ?::bigint[], ?::int[], ?::bigint[], ?::float8[]) u(message, day, start, length, device, value)
 ), known as (

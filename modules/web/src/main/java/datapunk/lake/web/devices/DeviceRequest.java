@@ -63,6 +63,9 @@ final class DeviceRequest {
     /** A profile with what the request names replaced. */
     Device.Profile change(Device.Profile before) {
         MessageSettings settings = before.settings();
+        if (app().orElse(settings.app()) == App.LISTENBRAINZ && !flag("own", before.own())) {
+            throw malformed("A scrobbler's plays always count as yours. Give the other person their own account.");
+        }
         return new Device.Profile(
                 body.json().containsKey("name") || before.name().isEmpty() ? name() : before.name(),
                 flag("own", before.own()),

@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.vitals;
 
+import datapunk.lake.model.Feed;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -14,10 +15,11 @@ import java.util.TreeMap;
  */
 final class DayCounter {
     private static final long MINUTE = 60_000;
+    private static final int QUARTER = 15;
     private static final Set<String> SHIFTED = Set.of("fitbit.local", "fitbit.converted");
 
     /** Start and end are minutes since the epoch. */
-    private record Sample(long start, long end, double value) {}
+    private record Sample(long start, long end, double value, boolean isLive) {}
 
     private final Map<String, List<Sample>> sources = new TreeMap<>();
 
@@ -25,7 +27,7 @@ final class DayCounter {
     void add(String source, long start, long end, double value) {
         long first = Math.floorDiv(start, MINUTE);
         sources.computeIfAbsent(source, _ -> new ArrayList<>())
-                .add(new Sample(first, Math.max(first + 1, Math.ceilDiv(end, MINUTE)), value));
+                .add(new Sample(first, Math.max(first + 1, Math.ceilDiv(end, MINUTE)), value, Feed.isLive(source)));
     }
 
     double total() {
@@ -40,21 +42,33 @@ final class DayCounter {
         List<List<Sample>> ranked = withoutCopies();
         ranked.sort(Comparator.comparingDouble(DayCounter::sum).reversed());
         var covered = new BitSet();
+        // A sample can reach beyond the quarter hour that it counts in, and an app may send that part by itself.
+        var afterLive = new BitSet();
+        var afterFiles = new BitSet();
         double total = 0;
         for (List<Sample> source : ranked) {
             var own = new BitSet();
             for (Sample sample : source) {
                 int from = (int) (sample.start() - origin);
                 int to = (int) (sample.end() - origin);
-                int next = covered.nextSetBit(from);
-                if (sample.value() != 0 && (next < 0 || next >= to)) {
+                if (sample.value() != 0
+                        && isClear(covered, from, to)
+                        && isClear(sample.isLive() ? afterFiles : afterLive, from, to)) {
                     total += sample.value();
                     own.set(from, to);
+                    if (to - from == QUARTER) {
+                        (sample.isLive() ? afterLive : afterFiles).set(to);
+                    }
                 }
             }
             covered.or(own);
         }
         return total;
+    }
+
+    private static boolean isClear(BitSet minutes, int from, int to) {
+        int next = minutes.nextSetBit(from);
+        return next < 0 || next >= to;
     }
 
     /** Fitbit's local times may be shifted against its other copies, so neither fills the gaps of the other. */
