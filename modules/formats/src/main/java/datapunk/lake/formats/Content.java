@@ -63,6 +63,19 @@ public record Content(
         return new Content(bytes, size, path, siblings, isAlone, other, archive, workspace);
     }
 
+    /** The same content as a part of an export. */
+    public Content within(ExportFiles export) {
+        return new Content(
+                bytes,
+                size,
+                path,
+                siblings,
+                isAlone,
+                options,
+                archive,
+                new Workspace(workspace.temporary(), workspace.files(), export));
+    }
+
     /** The name of its file, without folders. */
     public String name() {
         return path.substring(path.lastIndexOf('/') + 1);

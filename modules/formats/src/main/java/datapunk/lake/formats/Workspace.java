@@ -5,13 +5,19 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * What a reader of databases needs beyond the stream of its content.
+ * What a reader needs beyond the stream of its content.
  *
  * @param files opens the files in the same folder, or those handed in with it, by name
+ * @param export all files of the same export
  */
-public record Workspace(TemporaryFolders temporary, FileOpener files) {
+public record Workspace(TemporaryFolders temporary, FileOpener files, ExportFiles export) {
     /** That of a content without other files. */
     public static final Workspace ALONE = new Workspace(TemporaryFolders.SYSTEM, FileOpener.NONE);
+
+    /** A workspace without the rest of the export. */
+    public Workspace(TemporaryFolders temporary, FileOpener files) {
+        this(temporary, files, ExportFiles.NONE);
+    }
 
     /** Opens other files of the same import. */
     @FunctionalInterface

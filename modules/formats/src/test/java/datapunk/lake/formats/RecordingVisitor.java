@@ -20,6 +20,7 @@ public final class RecordingVisitor implements ContentVisitor {
     public final List<Long> progress = new ArrayList<>();
     private final Predicate<ContentInfo> wanted;
     public int leftCount;
+    private ExportFiles export = ExportFiles.NONE;
 
     /** Accepts all contents. */
     public RecordingVisitor() {
@@ -59,6 +60,7 @@ public final class RecordingVisitor implements ContentVisitor {
     /** Reads this file into this visitor. */
     public RecordingVisitor walk(FileWalker walker, Path file) {
         try {
+            export = new ExportFiles(() -> Map.of("in.zip", file), () -> {});
             walker.walk(file, "in.bin", this);
             return this;
         } catch (IOException e) {
@@ -98,6 +100,11 @@ public final class RecordingVisitor implements ContentVisitor {
         var sink = new CollectingSink();
         sinks.put(info.path(), sink);
         return Optional.of(sink);
+    }
+
+    @Override
+    public void read(ContentInfo info, FormatReader reader, Content file, Sink sink) throws IOException {
+        reader.read(file.within(export), sink);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import java.util.zip.Inflater;
 import java.util.zip.ZipException;
@@ -99,6 +100,23 @@ public final class Zip {
             }
         }
         return Optional.empty();
+    }
+
+    /** Passes the entries with selected names to the visitor, and unpacks no others. Can be called once. */
+    public void readSelected(Predicate<String> names, UnpackGuard guard, EntryVisitor visitor) throws IOException {
+        ZipDirectory.Entries entries = directory.entries();
+        try {
+            for (Optional<ZipDirectory.Entry> next = entries.next();
+                    next.isPresent() && guard.tripped().isEmpty();
+                    next = entries.next()) {
+                guard.countEntry();
+                if (names.test(next.get().name())) {
+                    visit(new UnpackedEntry(next.get(), Optional.empty()), guard, _ -> {}, visitor);
+                }
+            }
+        } finally {
+            decompressor.inflater.end();
+        }
     }
 
     /**

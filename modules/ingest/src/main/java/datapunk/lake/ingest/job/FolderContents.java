@@ -5,8 +5,10 @@ import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.ContentVisitor.Outcome;
+import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.ingest.job.ImportVisitor.LedgerLines;
+import datapunk.lake.ingest.source.InputExports;
 import datapunk.lake.ingest.source.InputFile;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class FolderContents {
     private final LedgerLines lines;
     private final List<InputPath> inputs;
+    private final InputExports exports;
     private final SequencedMap<String, Part> parts = new LinkedHashMap<>();
 
     /** @param inputs all files of the import */
     FolderContents(LedgerLines lines, List<InputPath> inputs) {
         this.lines = lines;
         this.inputs = inputs;
+        this.exports = new InputExports(inputs, lines::throwIfCancelled);
+    }
+
+    /** The export that a file of the import belongs to. */
+    ExportFiles findExport(InputFile file) {
+        return exports.find(file);
     }
 
     private static final class Part {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
@@ -40,6 +41,7 @@ final class ImportVisitor implements ContentVisitor {
     /** Whether each archive that was left was read to its end. */
     private final Map<String, Boolean> archives = new HashMap<>();
 
+    private @Nullable ExportFiles export;
     private boolean anyEntered;
     private Optional<String> failure = Optional.empty();
 
@@ -110,7 +112,10 @@ final class ImportVisitor implements ContentVisitor {
 
     @Override
     public void read(ContentInfo info, FormatReader reader, Content content, Sink sink) throws IOException {
-        lines.marks().read(info, reader, content, sink);
+        if (export == null) {
+            export = folders.findExport(file);
+        }
+        lines.marks().read(info, reader, content.within(export), sink);
     }
 
     @Override

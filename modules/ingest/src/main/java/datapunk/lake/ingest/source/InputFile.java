@@ -34,7 +34,12 @@ public final class InputFile {
         return this;
     }
 
-    private Path path() {
+    /** Whether it is read where it was handed in or stored, and not from a temporary copy. */
+    boolean isInPlace() {
+        return path().equals(Path.of(input.path()));
+    }
+
+    Path path() {
         return local == null ? Path.of(input.path()) : local;
     }
 
