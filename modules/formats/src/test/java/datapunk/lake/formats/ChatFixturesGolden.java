@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Real exports give the counts, times and texts that an independent script found in them. */
 class ChatFixturesGolden {
-    private static final Set<String> FORMATS = Set.of("whatsapp", "meta-messages", "sms-backup", "telegram");
+    private static final Set<String> FORMATS =
+            Set.of("whatsapp", "meta-messages", "sms-backup", "telegram", "google-voice");
 
     @TestFactory
     Stream<DynamicTest> aRealExportGivesWhatIsExpected() throws IOException {
