@@ -19,6 +19,8 @@ final class SkippedParts {
             "nmea",
             "swarm",
             "polarsteps",
+            "google-chat",
+            "google-voice",
             "dawarich",
             "dawarich-extras",
             "google-settings",

@@ -4,7 +4,8 @@ select shard_key, case when kind <> 'fix' then id::int end as id, kind, feed,
        feed in ('ics', 'x', 'whatsapp', 'meta', 'imessage') as changes_id, feed in ('ics', 'x') as changes_day
 from stream
 where kind in ('event', 'task', 'note', 'post') and feed <> 'x.likes'
-   or kind = 'chat' and feed in ('whatsapp', 'meta', 'telegram', 'imessage')
+   or kind = 'chat' and feed in ('whatsapp', 'meta', 'telegram', 'imessage', 'google.chat', 'google.voice')
+   or kind in ('stay', 'place', 'memory') and feed = 'dawarich'
    or (kind, feed) in (('media', 'google.photos'), ('memory', 'polarsteps'), ('message', 'google.youtube.comments'),
                        ('workout', 'strava'));
 
@@ -20,7 +21,7 @@ language sql stable as $$
     end)::uuid
 $$;
 
--- The newest copy also decides an iMessage's conversation, reactions and status.
+-- In iMessage, Google Chat and Google Voice, the newest copy also decides a message's conversation, reactions and status.
 create or replace function rival_versions(s editable_stream, days int[])
 returns table (day int, place int, t timestamptz, id uuid, payload uuid, replaced_by uuid, record text, family text,
                series text, is_exception boolean, content uuid, carried uuid, version jsonb)
@@ -40,7 +41,7 @@ language sql stable set jit = off as $$
                            item_family(s.feed, t, parent, attributes)::text as family,
                            case when s.feed = 'ics' then nullif(attributes ->> 'UID', '') end as series,
                            case when s.kind in ('event', 'task', 'note') then payload
-                                when s.feed = 'imessage' then md5(jsonb_build_array(
+                                when s.feed in ('imessage', 'google.chat', 'google.voice') then md5(jsonb_build_array(
                                     body, parent, attributes -> 'reactions', attributes -> 'status')::text)::uuid
                                 when s.changes_id then id
                                 else md5(concat(case when s.kind not in ('chat', 'media') then title end, e'\n', body))::uuid end as content
@@ -50,13 +51,15 @@ language sql stable set jit = off as $$
     where differs or replaced_by is not null or attributes -> 'replaced by' is not null
 $$;
 
--- Adds the attachments of Apple's Messages.
+-- Adds the attachments of Apple's Messages, Google Chat and Google Voice.
 create or replace function chat_path_certainty(path text) returns int language sql immutable as $$
     select case
         when $1 ~ '(?x) (^|/) (
               messages/(inbox|archived_threads|filtered_threads|message_requests|e2ee_cutover)/[^/]+/
                   (message_\d+\.|(photos|videos|audio|gifs|files)/)
             | direct_messages?(_group)?_media/
+            | (DM|Space)[ ][-\w]{11}/File-
+            | (Calls|Spam)/([^/]*-[ ](Text|Voicemail|Recorded)|Group[ ]Conversation)[ ]-[ ]\d{4}-
             | ((Chat|Data)Export_\d[^/]*|chats/chat_\d+)/(messages\d*\.html$|(photos|files|contacts|stickers)/)
             | (photos|video_files|voice_messages|round_video_messages)/[a-z]+_\d+@\d\d-\d\d-\d{4}_ )' then 2
         when $1 ~ '(?x) (^|/) (
