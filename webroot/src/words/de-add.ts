@@ -162,6 +162,16 @@ export const add: typeof import('./en-add').add = {
       steps: ['Öffne auf garmin.com dein Konto und dann *Datenverwaltung*.', 'Klicke auf *Daten exportieren* und fordere den Export an.', 'Garmin schickt dir einen Download-Link per E-Mail. Ziehe die ZIP-Datei hierher.'],
       about: 'Dauert etwa zwei Tage, manchmal länger. Enthält alle Aktivitäten mit Routen.',
     },
+    dawarich: {
+      name: 'Dawarich',
+      steps: ['Öffne in Dawarich deine Kontoeinstellungen und klicke auf *Export my data*.', 'Lade das Archiv auf der Seite *Exports* herunter.', 'Ziehe die ZIP-Datei hierher, ohne sie zu entpacken.'],
+      about: 'Enthält deine Punkte, bestätigten Besuche, Orte, Gebiete und Reisen.',
+    },
+    googleChat: {
+      name: 'Google Chat und Google Voice',
+      steps: ['Öffne takeout.google.com, hebe die Auswahl auf und wähle *Chat* und *Voice*.', 'Lade alle Teile herunter und ziehe sie gemeinsam hierher, ohne sie zu entpacken.'],
+      about: 'Enthält Nachrichten, Anhänge, Anrufe und Sprachnachrichten.',
+    },
     polarsteps: {
       name: 'Polarsteps',
       steps: ['Öffne auf polarsteps.com deine Kontoeinstellungen.', 'Fordere den *Download deiner Daten* an.', 'Polarsteps schickt dir einen Download-Link per E-Mail. Ziehe die ZIP-Datei hierher.'],

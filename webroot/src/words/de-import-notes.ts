@@ -91,6 +91,19 @@ const SENTENCES: Record<string, string> = {
   'Thumbnails in the caches of other programs, such as @eaDir, were left out': 'Vorschaubilder in den Caches anderer Programme, etwa @eaDir, wurden ausgelassen',
   'If the browser was running when this file was copied, its latest visits are in a -wal file': 'Falls der Browser beim Kopieren lief, stehen die letzten Besuche in einer -wal-Datei',
   'Import both files in one zip under their original names, or quit the browser and copy the file again': 'Importiere beide Dateien unter ihren ursprünglichen Namen in einem ZIP-Archiv, oder beende den Browser und kopiere die Datei erneut',
+  'Without user_info.json, the export does not say which messages are yours': 'Ohne user_info.json nennt der Export nicht, welche Nachrichten von dir sind',
+  'Import all parts of the Takeout together': 'Importiere alle Teile des Takeouts gemeinsam',
+  'Attachments with the same name were matched to their messages in order': 'Gleichnamige Anhänge wurden ihren Nachrichten der Reihe nach zugeordnet',
+  'Unanswered messages name no number; assumed the one that the contact used at the time': 'Unbeantwortete Nachrichten nennen keine Nummer; die damalige Nummer des Kontakts wurde angenommen',
+  'The message at byte # is longer than 1 MB': 'Die Nachricht bei Byte $1 ist länger als 1 MB',
+  'The messages before it were kept': 'Die Nachrichten davor wurden gespeichert',
+
+  // Dawarich
+  'Suggested and declined visits were left out': 'Vorgeschlagene und abgelehnte Besuche wurden ausgelassen',
+  'The lake finds stays in the points itself': 'Aufenthalte werden aus den Punkten neu ermittelt',
+  'The folder “files” was left out, because it repeats the points': 'Der Ordner „files“ wurde ausgelassen, weil er die Punkte wiederholt',
+  'To read one of its files anyway, unpack it and import it separately': 'Um eine seiner Dateien trotzdem zu lesen, entpacke sie und importiere sie einzeln',
+  "Dawarich's settings, logs, statistics and tracks were left out": 'Einstellungen, Protokolle, Statistiken und Tracks von Dawarich wurden ausgelassen',
 
   // Exports of a lake, and re-reading
   'These are the originals of an export': 'Dies sind die Originale eines Exports',

@@ -155,6 +155,16 @@ export const add = {
       steps: ['On garmin.com, open your account and go to *Data Management*.', 'Click *Export Your Data* and request the export.', 'Garmin emails you a download link. Drop the ZIP file here.'],
       about: 'Takes about two days, sometimes longer. Includes all activities with routes.',
     },
+    dawarich: {
+      name: 'Dawarich',
+      steps: ['In Dawarich, open your account settings and click *Export my data*.', 'Download the archive from the *Exports* page.', 'Drop the ZIP file here without extracting it.'],
+      about: 'Includes your points, confirmed visits, places, areas and trips.',
+    },
+    googleChat: {
+      name: 'Google Chat and Google Voice',
+      steps: ['Go to takeout.google.com, click Deselect all and select *Chat* and *Voice*.', 'Download all parts and drop them here together, without extracting them.'],
+      about: 'Includes messages, attachments, calls and voicemail.',
+    },
     polarsteps: {
       name: 'Polarsteps',
       steps: ['On polarsteps.com, open your account settings.', 'Click *Download my data*.', 'Polarsteps emails you a download link. Drop the ZIP file here.'],

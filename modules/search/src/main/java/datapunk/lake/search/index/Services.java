@@ -14,7 +14,7 @@ public final class Services {
     static final String FIELD = "service";
     private static final String YOUTUBE = "google.youtube";
     private static final Set<String> BRANDS = Set.of(
-            "netflix spotify lastfm listenbrainz firefox safari facebook instagram messenger whatsapp telegram imessage sms strava swarm fitbit polarsteps"
+            "netflix spotify lastfm listenbrainz firefox safari facebook instagram messenger whatsapp telegram imessage sms strava swarm fitbit polarsteps dawarich"
                     .split(" "));
     private static final Map<String, String> OTHER_NAMES = Map.of(
             "twitter",
@@ -23,6 +23,8 @@ public final class Services {
             YOUTUBE,
             "chrome",
             "google.chrome",
+            "googlechat", "google.chat",
+            "googlevoice", "google.voice",
             "googlekeep",
             "google.keep",
             "googlepay",
