@@ -8,9 +8,10 @@
   /** The apps that can send: the usual ones, and on request all. */
   let { onchoose }: { onchoose: (app: App) => void } = $props()
   const s = w.live.apps
-  const FEW = 5
+  const FEW = 8
   const APPS: [App, string][] = [
-    ['owntracks', s.both], ['overland', 'iPhone'], ['gpslogger', 'Android'], ['traccar-client', s.both], ['dawarich', s.dawarich], ['colota', 'Android'], ['osmand', s.both],
+    ['owntracks', s.both], ['overland', 'iPhone'], ['gpslogger', 'Android'], ['traccar-client', s.both], ['dawarich', s.dawarich],
+    ['health-auto-export', s.iphoneHealth], ['health-connect-webhook', s.androidHealth], ['listenbrainz', s.music], ['colota', 'Android'], ['osmand', s.both],
     ['phonetrack', 'Android'], ['ulogger', 'Android'], ['home-assistant', ''], ['traccar-server', s.server], ['webhook', s.webhook], ['api', s.api], ['other', s.other],
   ]
   let all = $state(false)

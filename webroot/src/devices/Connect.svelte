@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import { command } from '../api/command'
   import type { App, Issued, LiveDevice } from '../api/devices'
-  import { appName, isPhoneApp } from '../logic/live'
+  import { appName, findSubject, isPhoneApp } from '../logic/live'
   import Rich from '../parts/Rich.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -22,20 +22,23 @@
   let issued = $state.raw<Issued | undefined>()
   let typing = $state(false)
 
+  const subject = $derived(app && findSubject(app))
   const device = $derived(devices.find(issued?.device.id))
   /** The device once it has been heard, or one that sends through it. */
   const heard = $derived.by(() => {
     const before = issued?.device
     if (!before || !device) return undefined
     const hasNews = device.position?.time !== before.position?.time || device.counts.read - device.counts.rejected > before.counts.read - before.counts.rejected
-    return hasNews ? device : devices.all?.find((d) => d.gateway === before.id && Date.parse(d.lastMessage ?? '') > issuedAt)
+    // A test message, or the track that is playing, has no record to store.
+    const hasGreeted = !!subject && device.lastMessage !== before.lastMessage && device.counts.rejected === before.counts.rejected
+    return hasNews || hasGreeted ? device : devices.all?.find((d) => d.gateway === before.id && Date.parse(d.lastMessage ?? '') > issuedAt)
   })
   let issuedAt = 0
   const isHeard = $derived(!!heard)
   let showsCode = $derived(!!issued && !isHeard)
   const step = $derived(!issued ? 1 : showsCode ? 2 : isHeard ? 4 : 3)
   const isUnread = $derived(!!device && !!issued && device.counts.rejected > issued.device.counts.rejected)
-  const title = $derived([again ? w.live.newKey : app && appName(app), typing ? s.typeTitle : s.scanTitle, s.waiting, heard?.own && heard.position ? s.thereYouAre : s.connected][step - 1])
+  const title = $derived([again ? w.live.newKey : app && appName(app), typing ? s.typeTitle : s.scanTitle, subject ? s.waitingForData : s.waiting, heard?.own && heard.position ? s.thereYouAre : s.connected][step - 1])
 
   function onissued(made: Issued) {
     issuedAt = Date.now()
@@ -76,13 +79,13 @@
       {#if heard?.position}
         <Whereabouts device={heard} position={heard.position} />
       {:else if heard}
-        <p class="dim">{s.noPosition}</p>
+        <p class="dim">{subject ? w.live.subjects[subject].connected : s.noPosition}</p>
       {:else}
         <svg width="160" height="160" viewBox="-80 -80 160 160" fill="none" stroke="currentColor" aria-hidden="true">
           <circle r="6" fill="currentColor" />
           {#each [24, 46, 70] as r, i (r)}<circle {r} stroke-width={2 - i / 2} opacity={0.5 / 2 ** i} />{/each}
         </svg>
-        <p class="dim">{isPhoneApp(app) ? s.start : s.sendOne} {issued.setup.reach === 'machine' ? '' : s.nothing[issued.setup.reach](issued.setup.url)}</p>
+        <p class="dim">{subject ? w.live.subjects[subject].start : isPhoneApp(app) ? s.start : s.sendOne} {issued.setup.reach === 'machine' ? '' : s.nothing[issued.setup.reach](issued.setup.url)}</p>
       {/if}
       <p>
         {#if heard?.own && heard.position}<a class="button primary" href="#/life">{s.seeIt}</a>

@@ -3,11 +3,13 @@
   import BatteryLow from '@lucide/svelte/icons/battery-low'
   import BatteryMedium from '@lucide/svelte/icons/battery-medium'
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
+  import HeartPulse from '@lucide/svelte/icons/heart-pulse'
+  import Music from '@lucide/svelte/icons/music'
   import Server from '@lucide/svelte/icons/server'
   import Smartphone from '@lucide/svelte/icons/smartphone'
   import type { LiveDevice } from '../api/devices'
   import { percentText } from '../words/format'
-  import { heardText, isPhoneApp, LOW_BATTERY, troubleOf } from '../logic/live'
+  import { findSubject, heardText, isPhoneApp, LOW_BATTERY, troubleOf } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
@@ -18,7 +20,8 @@
   /** A device in the list: whose it is, where and when it was heard last, and its battery. */
   let { device: d }: { device: LiveDevice } = $props()
   const s = w.live
-  const Icon = $derived(isPhoneApp(d.app) || d.gateway ? Smartphone : Server)
+  const subject = $derived(findSubject(d.app))
+  const Icon = $derived(subject ? { health: HeartPulse, music: Music }[subject] : isPhoneApp(d.app) || d.gateway ? Smartphone : Server)
   const trouble = $derived(troubleOf(d, devices.now))
   const gateway = $derived(devices.find(d.gateway))
   const town = $derived(lake.life?.towns.find((t) => t.name === d.position?.town && t.country === d.position.countryCode))
@@ -31,6 +34,7 @@
     <p><b>{d.name}</b> <span class="dim">{about.filter(Boolean).join(', ')}</span></p>
     <p class="where">
       {#if !d.own && !d.forwards}<span>{s.notYourLife}</span>
+      {:else if subject}<span>{s.subjects[subject].name}</span>
       {:else if d.position}<span class="town"><i class="dot" style:--c={town && `var(--town${town.hue})`}></i>{d.position.town || w.atSea}</span>{/if}
       <span class="dim">{heardText(d, devices.now)}</span>
     </p>

@@ -44,7 +44,7 @@
     <p class="dim">{s.oldKeyEnds}</p>
   {:else}
     <label>{w.live.name}<input class="input" bind:value={name} required maxlength="60" autocomplete="off" /></label>
-    <div><Choice label={w.live.whose} options={[[true, w.live.you], [false, w.live.someoneElse]]} value={own} onchoose={(is) => (own = is)} /></div>
+    {#if app !== 'listenbrainz'}<div><Choice label={w.live.whose} options={[[true, w.live.you], [false, w.live.someoneElse]]} value={own} onchoose={(is) => (own = is)} /></div>{/if}
   {/if}
   {#if hasMore}
     <label>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import * as api from '../api/devices'
   import { count, percentText, spanText } from '../words/format'
-  import { ago, appName, troubleOf, when } from '../logic/live'
+  import { ago, appName, findSubject, troubleOf, when } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import Switch from '../parts/Switch.svelte'
@@ -9,7 +9,7 @@
   import ShareButton from '../sharing/ShareButton.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
-  import { router } from '../state/router.svelte'
+  import { href, router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import Connect from './Connect.svelte'
@@ -29,6 +29,7 @@
   let removing = $state(false)
   let forgets = $state(false)
 
+  const subject = $derived(findSubject(d.app))
   const trouble = $derived(troubleOf(d, devices.now))
   const gateway = $derived(devices.find(d.gateway))
   const behind = $derived(devices.all?.filter((other) => other.gateway === d.id).map((other) => other.name) ?? [])
@@ -56,32 +57,37 @@
 {/snippet}
 
 <h1 class="large"><b>{d.name}</b></h1>
-<p class="lead dim">{d.lastMessage ? s.lastMessage(ago(d.lastMessage, devices.now), d.position?.town ?? '') : behind.length ? s.sendsFor(w.list(behind)) : s.noMessage}</p>
-{#if d.own}<div class="actions"><ShareButton subject={{ live: true, device: d.id }} label={w.sharing.share.live} /></div>{/if}
+<p class="lead dim">{d.lastMessage ? s.lastMessage(ago(d.lastMessage, devices.now), subject ? '' : (d.position?.town ?? '')) : behind.length ? s.sendsFor(w.list(behind)) : s.noMessage}</p>
+{#if d.own && subject}<div class="actions"><a class="button" href={subject === 'health' ? href('vitals') : href('browse', 'music')}>{s.subjects[subject].view}</a></div>
+{:else if d.own}<div class="actions"><ShareButton subject={{ live: true, device: d.id }} label={w.sharing.share.live} /></div>{/if}
 {#if d.otherShard}<div class="actions"><OtherShardNotice shard={d.otherShard} /></div>{/if}
 {#if trouble}<div class="actions"><Trouble>{trouble}</Trouble></div>{/if}
 <div class="columns">
   <div class="sections">
     <Section title={s.device}>
       <TextSetting name={s.name} text={d.name} value={d.name} action={s.rename} most={60} onsave={(name) => change({ name })} />
-      <div class="line">
-        <span>{s.whose} <span class="dim">{d.own ? s.yourLife : s.notYourLife}</span></span>
-        <Choice label={s.whose} options={[[true, s.you], [false, s.someoneElse]]} value={d.own} onchoose={(own) => change({ own })} />
-      </div>
-      {@render flag('friends')}
+      {#if subject !== 'music'}
+        <div class="line">
+          <span>{s.whose} <span class="dim">{d.own ? s.yourLife : s.notYourLife}</span></span>
+          <Choice label={s.whose} options={[[true, s.you], [false, s.someoneElse]]} value={d.own} onchoose={(own) => change({ own })} />
+        </div>
+      {/if}
+      {#if !subject}{@render flag('friends')}{/if}
     </Section>
     {#if !gateway}
-      <Section title={s.messages}>
-        <div class="line">
-          <span>{s.speed} <span class="dim">{s.speedText}</span></span>
-          <Choice label={s.speed} options={[['', s.usualUnit], ...UNITS]} value={d.speedUnit ?? ''} onchoose={(unit) => change({ speedUnit: unit || null })} />
-        </div>
-        {#if d.encrypted || d.app === 'owntracks' || (d.counts.rejected && d.app !== 'webhook')}
-          <TextSetting name={s.secret} text={d.encrypted ? s.secretSet : s.secretNone} action={d.encrypted ? s.change : s.enter} most={64} isSecret
-            onsave={(secret) => change({ secret })} onremove={d.encrypted ? () => change({ secret: null }) : undefined} />
-        {/if}
-        {@render flag('forwards')}
-      </Section>
+      {#if !subject}
+        <Section title={s.messages}>
+          <div class="line">
+            <span>{s.speed} <span class="dim">{s.speedText}</span></span>
+            <Choice label={s.speed} options={[['', s.usualUnit], ...UNITS]} value={d.speedUnit ?? ''} onchoose={(unit) => change({ speedUnit: unit || null })} />
+          </div>
+          {#if d.encrypted || d.app === 'owntracks' || (d.counts.rejected && d.app !== 'webhook')}
+            <TextSetting name={s.secret} text={d.encrypted ? s.secretSet : s.secretNone} action={d.encrypted ? s.change : s.enter} most={64} isSecret
+              onsave={(secret) => change({ secret })} onremove={d.encrypted ? () => change({ secret: null }) : undefined} />
+          {/if}
+          {@render flag('forwards')}
+        </Section>
+      {/if}
       {#if d.app === 'webhook'}<Section title={s.mapping.title}><MappingForm saved={d.mapping} onsave={(mapping) => change({ mapping })} /></Section>{/if}
       <Section title={s.key}>
         <div class="line wraps">
@@ -102,7 +108,7 @@
     {#if connecting}
       <Connect again={d} onclose={() => (connecting = false)} />
     {:else}
-      {#if d.position}<Whereabouts device={d} position={d.position} />{/if}
+      {#if d.position && !subject}<Whereabouts device={d} position={d.position} />{/if}
       <table class="facts">
         <tbody>
           <tr><th class="dim">{s.sendsWith}</th><td>{gateway?.name ?? appName(d.app)}</td></tr>

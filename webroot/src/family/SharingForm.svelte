@@ -1,6 +1,7 @@
 <script lang="ts">
   import { type Family, share, type Sharing } from '../api/family'
   import { errorText } from '../api/http'
+  import { isOwnTracker } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { w } from '../words'
 
@@ -12,7 +13,7 @@
   /** What was chosen here and is not saved yet. The empty text stands for the newest of all devices. */
   let chosen = $state<string | undefined>()
 
-  const own = $derived(devices.all?.filter((d) => d.own) ?? [])
+  const own = $derived(devices.all?.filter(isOwnTracker) ?? [])
   const device = $derived(chosen ?? current.device ?? '')
 
   async function save(sharing: boolean) {

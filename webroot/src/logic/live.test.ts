@@ -116,3 +116,8 @@ test('a field is offered the values of an example, and the list of entries its l
   expect(choicesOf('records', values, undefined).map(([pointer]) => pointer)).toEqual(['/trips', '/trips/0/points'])
   expect(choicesOf('lat', values, '/gone').map(([, text]) => text)).toEqual(['/trips/0/points/0/y: 51', '/gps/0: 3', '/gone'])
 })
+
+test('a health app is not described as a tracker, even with the route of a workout', () => {
+  expect(headlineOf([device(0, { app: 'health-auto-export' })], NOW)).toEqual(['Your *connected devices*', 'Last message just now.'])
+  expect(freeName('health-auto-export', [])).toBe('Health Auto Export')
+})

@@ -23,13 +23,21 @@ export const LOW_BATTERY = 10
 const BRANDS: Partial<Record<App, string>> = {
   owntracks: 'OwnTracks', overland: 'Overland', gpslogger: 'GPSLogger', 'traccar-client': 'Traccar Client', osmand: 'OsmAnd', 'traccar-server': 'Traccar',
   'home-assistant': 'Home Assistant', phonetrack: 'PhoneTrack', ulogger: 'μlogger', colota: 'Colota', dawarich: 'Dawarich', webhook: 'Webhook',
+  'health-auto-export': 'Health Auto Export', 'health-connect-webhook': 'Health Connect Webhook', listenbrainz: 'Scrobbler',
 }
 export const appName = (app: App): string => BRANDS[app] ?? (app === 'api' ? w.live.program : w.live.otherApp)
-export const isPhoneApp = (app: App): boolean => !['traccar-server', 'home-assistant', 'api', 'webhook'].includes(app)
+export const isPhoneApp = (app: App): boolean => !['traccar-server', 'home-assistant', 'api', 'webhook', 'listenbrainz'].includes(app)
+
+export type Subject = 'health' | 'music'
+const SUBJECTS: Partial<Record<App, Subject>> = { 'health-auto-export': 'health', 'health-connect-webhook': 'health', listenbrainz: 'music' }
+/** What an app sends instead of locations, if it is no tracker. */
+export const findSubject = (app: App): Subject | undefined => SUBJECTS[app]
+/** Whether a device can report where the user is now. */
+export const isOwnTracker = (d: LiveDevice): boolean => d.own && !findSubject(d.app)
 
 /** A name for a new device that no other one has. */
 export function freeName(app: App, taken: string[]): string {
-  const plain = isPhoneApp(app) ? w.live.myPhone : appName(app)
+  const plain = isPhoneApp(app) && !findSubject(app) ? w.live.myPhone : appName(app)
   let name = plain
   for (let n = 2; taken.includes(name); n++) name = `${plain} ${n}`
   return name
@@ -121,9 +129,10 @@ export function troubleOf(d: LiveDevice, now: number): string | undefined {
 export function headlineOf(all: LiveDevice[], now: number): [title: string, lead: string] {
   const t = w.live.titles
   const heard = all.filter((d) => d.lastMessage).sort((a, b) => Date.parse(b.lastMessage ?? '') - Date.parse(a.lastMessage ?? ''))
-  const [own] = heard.filter((d) => d.own && d.position).sort((a, b) => timeOf(b) - timeOf(a))
+  const [own] = heard.filter((d) => isOwnTracker(d) && d.position).sort((a, b) => timeOf(b) - timeOf(a))
   const latest = own ?? heard[0]
   if (!latest?.lastMessage) return [t.none, w.live.private]
+  if (findSubject(latest.app)) return [t.connected, w.live.lastMessage(ago(latest.lastMessage, now), '')]
   return [!own ? t.none : own.silent ? t.silent : t.telling, w.live.lastMessage(ago(latest.lastMessage, now), own?.position?.town ?? '')]
 }
 

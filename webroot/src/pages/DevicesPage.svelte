@@ -3,7 +3,7 @@
   import Connect from '../devices/Connect.svelte'
   import DeviceRow from '../devices/DeviceRow.svelte'
   import OneDevice from '../devices/OneDevice.svelte'
-  import { headlineOf } from '../logic/live'
+  import { headlineOf, isOwnTracker } from '../logic/live'
   import Rich from '../parts/Rich.svelte'
   import ShareButton from '../sharing/ShareButton.svelte'
   import { devices } from '../state/devices.svelte'
@@ -31,7 +31,7 @@
     {:else}
       <h1 class="large"><Rich text={title} /></h1>
       <p class="lead dim">{lead}</p>
-      {#if devices.all.length}<p class="actions"><a class="button" href="#/geofences">{w.pages.geofences}</a><a class="button" href="#/family">{w.pages.family}</a>{#if devices.all.some((d) => d.own)}<ShareButton subject={{ live: true }} label={w.sharing.share.live} />{/if}</p>{/if}
+      {#if devices.all.length}<p class="actions"><a class="button" href="#/geofences">{w.pages.geofences}</a><a class="button" href="#/family">{w.pages.family}</a>{#if devices.all.some(isOwnTracker)}<ShareButton subject={{ live: true }} label={w.sharing.share.live} />{/if}</p>{/if}
       <div class="columns">
         {#if devices.all.length}
           <ul class="rows" data-testid="devices">{#each devices.all as d (d.id)}<DeviceRow device={d} />{/each}</ul>

@@ -2,6 +2,7 @@
   import { listZones } from '../api/privacy-zones'
   import { type CreatedShare, createShare, previewRequest } from '../api/shares'
   import Trouble from '../devices/Trouble.svelte'
+  import { isOwnTracker } from '../logic/live'
   import Switch from '../parts/Switch.svelte'
   import { hasPhotos } from '../photos/loaded.svelte'
   import { devices } from '../state/devices.svelte'
@@ -51,7 +52,7 @@
       <span class="small dim">{w.family.device}</span>
       <select class="input" bind:value={draft.device}>
         <option value="">{w.family.newest}</option>
-        {#each devices.all?.filter((d) => d.own) ?? [] as d (d.id)}<option value={d.id}>{d.name}</option>{/each}
+        {#each devices.all?.filter(isOwnTracker) ?? [] as d (d.id)}<option value={d.id}>{d.name}</option>{/each}
       </select>
     </label>
   {:else}

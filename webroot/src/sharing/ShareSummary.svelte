@@ -1,6 +1,7 @@
 <script lang="ts">
   import Trouble from '../devices/Trouble.svelte'
   import { dayOf, today } from '../words/format'
+  import { isOwnTracker } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { w } from '../words'
   import type { LinkDraft } from './link-draft.svelte'
@@ -24,7 +25,7 @@
     {:else if !checked}
       <p class="dim">{draft.hasValidScope ? s.checking : ''}</p>
     {:else if draft.isLive}
-      {#if !devices.all?.some((d) => d.own)}<Trouble>{w.family.noDevice} <a class="link" href="#/devices">{w.live.connect.title}</a></Trouble>
+      {#if !devices.all?.some(isOwnTracker)}<Trouble>{w.family.noDevice} <a class="link" href="#/devices">{w.live.connect.title}</a></Trouble>
       {:else if !checked.position}<Trouble>{s.noPosition}</Trouble>{/if}
     {:else}
       {#if checked.days.length}<p>{s.shows(total('stays'), total('routes'))} {withheld || (hasZone ? s.nothingWithheld : '')}</p>

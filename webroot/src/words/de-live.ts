@@ -9,6 +9,9 @@ const UNREACHABLE: Partial<Record<App, string>> = {
   phonetrack: KEEPS,
   ulogger: KEEPS,
   colota: KEEPS,
+  'health-auto-export': 'bleiben die Daten auf dem Handy. Jede Synchronisierung sendet gestern und heute. Exportiere eine längere Lücke manuell in der App.',
+  'health-connect-webhook': 'bleiben die Daten auf dem Handy. Die App holt 48 Stunden nach. Synchronisiere eine längere Lücke manuell in der App.',
+  listenbrainz: 'gehen Wiedergaben verloren, wenn der Scrobbler sie nicht speichert und erneut sendet.',
   overland: 'speichert Overland seine Punkte und sendet sie später, aber nur im Logging Mode „All Data“.',
   gpslogger: 'verwirft GPSLogger jeden Punkt nach etwa 4 Minuten. Mit dem gescannten Profil sendet es den Tag stündlich erneut. Punkte fehlen also nur, wenn der Server um Mitternacht noch nicht erreichbar ist. Importiere dann die CSV-Datei dieses Tages.',
   'traccar-client': `${KEEPS} Lass die Offline-Pufferung eingeschaltet.`,
@@ -35,7 +38,7 @@ export const live: typeof import('./en-live').live = {
   waiting: (n) => `${plural(n, 'Gerät wartet', 'Geräte warten')} auf die erste Nachricht.`,
   lookAt: (names) => `Prüfe ${names}.`,
 
-  titles: { none: 'Standort mit *deinem Handy* aufzeichnen', telling: '*Dein Handy* sendet seinen Standort', silent: '*Dein Handy* sendet nicht mehr', unknown: '*Gerät nicht gefunden*' },
+  titles: { none: 'Standort mit *deinem Handy* aufzeichnen', telling: '*Dein Handy* sendet seinen Standort', silent: '*Dein Handy* sendet nicht mehr', connected: 'Deine *verbundenen Geräte*', unknown: '*Gerät nicht gefunden*' },
   private: 'Die Standortdaten gehen direkt an diesen Server.',
   none: 'Noch keine Geräte verbunden',
   noneText: 'Wähle eine App und scanne einen QR-Code, um deine Tage automatisch aufzuzeichnen.',
@@ -66,13 +69,18 @@ export const live: typeof import('./en-live').live = {
     unread: 'Die meisten Datensätze dieses Geräts wurden abgelehnt. Die Gründe stehen im Tagesprotokoll.',
   },
 
+  subjects: {
+    health: { name: 'Gesundheitsdaten', view: 'Gesundheitsdaten ansehen', start: 'Starte in der App eine Synchronisierung.', connected: 'Deine Daten erscheinen nach jeder Synchronisierung unter Gesundheit.' },
+    music: { name: 'Musik', view: 'Musik ansehen', start: 'Spiele einen Titel ab.', connected: 'Jeder Titel erscheint an seinem Tag, sobald du ihn gehört hast.' },
+  },
   apps: {
+    iphoneHealth: 'Apple Health', androidHealth: 'Gesundheitsdaten unter Android', music: 'Musik, per ListenBrainz-Protokoll',
     both: 'iPhone und Android', dawarich: 'mit deinem API-Schlüssel', server: 'Server und seine Tracker', webhook: 'beliebiges JSON', api: 'HTTP-API', other: 'beliebige Tracking-App',
     more: 'Weitere', moreText: 'Apps, Server und Webhooks',
   },
   connect: {
     title: 'Handy verbinden',
-    choose: 'Wähle eine Tracking-App.',
+    choose: 'Wähle eine App für Standorte, Gesundheitsdaten oder Musik.',
     step: (n) => `Schritt ${n} von 4`,
     next: 'Weiter',
     back: 'Zurück',
@@ -108,6 +116,9 @@ export const live: typeof import('./en-live').live = {
     copied: 'Kopiert',
     inSettings: 'Gib diese Werte in den Servereinstellungen der App ein.',
     where: {
+      'health-auto-export': 'Erstelle eine REST-API-Automatisierung mit diesen Werten. Trainings brauchen eine zweite mit derselben URL.',
+      'health-connect-webhook': 'Füge die URL als Webhook hinzu und wähle dann die Datentypen.',
+      listenbrainz: 'Füge in deinem Scrobbler einen eigenen ListenBrainz-Server hinzu. Manche brauchen /1/ oder /1/submit-listens am Ende der URL.',
       gpslogger: 'Gib die URL in den Aufzeichnungsdetails als benutzerdefinierte URL ein.',
       osmand: 'Gib die URL unter Streckenaufzeichnung › Online-Aufzeichnung ein.',
       phonetrack: 'Gib die URL in einem benutzerdefinierten Log-Job ein.',
@@ -117,9 +128,10 @@ export const live: typeof import('./en-live').live = {
       webhook: 'Richte den Dienst so ein, dass er sein JSON an diese URL sendet.',
       api: 'Sende Datensätze mit time, lat und lon per POST und den Schlüssel als Bearer-Token.',
     },
-    values: { url: 'URL', mode: 'Modus', auth: 'Authentifizierung', buffer: 'Zeitpuffer', host: 'Hostname', port: 'Portnummer', user: 'Benutzername', password: 'Passwort', token: 'Zugangstoken', key: 'API-Schlüssel' },
+    values: { url: 'URL', format: 'Format', period: 'Zeitraum', grouping: 'Zeitgruppierung', mode: 'Modus', auth: 'Authentifizierung', buffer: 'Zeitpuffer', host: 'Hostname', port: 'Portnummer', user: 'Benutzername', password: 'Passwort', token: 'Zugangstoken', key: 'API-Schlüssel' },
     waiting: 'Warten auf den ersten Punkt',
     start: 'Starte die Aufzeichnung in der App oder tippe auf Senden.',
+    waitingForData: 'Warten auf die erste Nachricht',
     sendOne: 'Sende eine Testnachricht.',
     nothing: {
       network: (url) => `Nach einer Minute noch nichts? Prüfe, ob das Gerät im selben Netzwerk ist und keine Firewall ${url} blockiert.`,
@@ -201,6 +213,7 @@ export const live: typeof import('./en-live').live = {
     'too-many-records': ['Zu viele Datensätze in einer Nachricht', 'Verringere die Paketgröße in der App'],
     'kind-unknown': ['Unbekannter Datensatztyp', ''],
     'unit-unknown': ['Nicht unterstützte Einheit', 'Der Wert kann nicht umgerechnet werden'],
+    'value-negative': ['Negativer Wert', ''],
     'value-missing': ['Wert fehlt', ''],
     'value-not-a-number': ['Wert ist keine Zahl', ''],
   },

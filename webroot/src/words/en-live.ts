@@ -9,6 +9,9 @@ const UNREACHABLE: Partial<Record<App, string>> = {
   phonetrack: KEEPS,
   ulogger: KEEPS,
   colota: KEEPS,
+  'health-auto-export': 'the data stays on the phone. Each sync sends yesterday and today; export a longer gap manually in the app.',
+  'health-connect-webhook': 'the data stays on the phone. The app catches up on 48 hours; sync a longer gap manually in the app.',
+  listenbrainz: 'plays are lost unless the scrobbler buffers them and retries.',
   overland: 'Overland buffers points and sends them later, but only in All Data logging mode.',
   gpslogger: 'GPSLogger drops each point after about 4 minutes. The scanned profile resends the whole day every hour, so points are missing only if the server is still unreachable at midnight. In that case, import that day’s CSV file.',
   'traccar-client': `${KEEPS} Leave offline buffering on.`,
@@ -36,7 +39,7 @@ export const live = {
   waiting: (n: number) => `${plural(n, 'device')} waiting for the first message.`,
   lookAt: (names: string) => `Check ${names}.`,
 
-  titles: { none: 'Track your location with *your phone*', telling: '*Your phone* is sending its location', silent: '*Your phone* has stopped sending', unknown: '*Device not found*' },
+  titles: { none: 'Track your location with *your phone*', telling: '*Your phone* is sending its location', silent: '*Your phone* has stopped sending', connected: 'Your *connected devices*', unknown: '*Device not found*' },
   private: 'Location data goes directly to this server.',
   none: 'No devices connected yet',
   noneText: 'Choose an app and scan a QR code to record your days automatically.',
@@ -67,13 +70,18 @@ export const live = {
     unread: 'Most records from this device were rejected. See its daily log for the reasons.',
   },
 
+  subjects: {
+    health: { name: 'Health data', view: 'View health data', start: 'Start a sync in the app.', connected: 'Your data appears under Health after each sync.' },
+    music: { name: 'Music', view: 'View music', start: 'Play a track.', connected: 'Each track appears on its day once you have listened to it.' },
+  },
   apps: {
+    iphoneHealth: 'Apple Health', androidHealth: 'health data on Android', music: 'music, via the ListenBrainz protocol',
     both: 'iPhone and Android', dawarich: 'reuse your API key', server: 'server and its trackers', webhook: 'any JSON', api: 'HTTP API', other: 'any tracking app',
     more: 'More', moreText: 'apps, servers and webhooks',
   },
   connect: {
     title: 'Connect a phone',
-    choose: 'Choose a tracking app.',
+    choose: 'Choose an app for locations, health data or music.',
     step: (n: number) => `Step ${n} of 4`,
     next: 'Next',
     back: 'Back',
@@ -109,6 +117,9 @@ export const live = {
     copied: 'Copied',
     inSettings: 'Enter these values in the app’s server settings.',
     where: {
+      'health-auto-export': 'Create a REST API automation with these values. Workouts need a second one with the same URL.',
+      'health-connect-webhook': 'Add the URL as a webhook, then choose the data types.',
+      listenbrainz: 'Add a custom ListenBrainz server in your scrobbler. Some need /1/ or /1/submit-listens at the end of the URL.',
       gpslogger: 'Enter the URL under Logging details › Log to custom URL.',
       osmand: 'Enter the URL under Trip recording › Online tracking.',
       phonetrack: 'Enter the URL in a custom log job.',
@@ -118,9 +129,10 @@ export const live = {
       webhook: 'Configure the service to post its JSON to this URL.',
       api: 'Post records with time, lat and lon, and send the key as a Bearer token.',
     } as Partial<Record<App, string>>,
-    values: { url: 'URL', mode: 'Mode', auth: 'Authentication', buffer: 'Time buffer', host: 'Host name', port: 'Port number', user: 'Username', password: 'Password', token: 'Access token', key: 'API key' } as Record<string, string>,
+    values: { url: 'URL', format: 'Format', period: 'Date range', grouping: 'Time grouping', mode: 'Mode', auth: 'Authentication', buffer: 'Time buffer', host: 'Host name', port: 'Port number', user: 'Username', password: 'Password', token: 'Access token', key: 'API key' } as Record<string, string>,
     waiting: 'Waiting for the first point',
     start: 'Start tracking in the app, or tap Send.',
+    waitingForData: 'Waiting for the first message',
     sendOne: 'Send a test message.',
     nothing: {
       network: (url: string) => `Nothing after a minute? Check that the device is on the same network and that no firewall blocks ${url}.`,
@@ -202,6 +214,7 @@ export const live = {
     'too-many-records': ['Too many records in one message', 'Reduce the batch size in the app'],
     'kind-unknown': ['Unknown record type', ''],
     'unit-unknown': ['Unsupported unit', 'The value cannot be converted'],
+    'value-negative': ['Negative value', ''],
     'value-missing': ['Missing value', ''],
     'value-not-a-number': ['Value is not a number', ''],
   } as Record<string, [name: string, meaning: string]>,
