@@ -15,6 +15,7 @@ import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -42,6 +43,7 @@ final class DawarichRows {
     /** Dawarich appends the times to the names of some visits. */
     private static final Pattern TIME_RANGE = Pattern.compile(", \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d - [-\\d :]{5,16}$");
 
+    private static final Pattern OFFSET = Pattern.compile("[-+]\\d\\d:\\d\\d$");
     private final Sink sink;
     private final StatedPosition position = new StatedPosition();
     private final AttributesBuilder attributes = new AttributesBuilder();
@@ -136,12 +138,24 @@ final class DawarichRows {
                 .filter(name -> !PLACEHOLDERS.contains(name));
     }
 
+    /** The offset gives the trip's days. Of trips that overlap, the one that was changed last counts. */
     private void writeTrip(JsonElement row) {
-        requireSpan(row)
-                .ifPresent(span -> sink.record(beginItem(ObservationKind.MEMORY, row)
-                        .key("trip", span.start(), readCreation(row))
-                        .span(span)
-                        .build()));
+        requireSpan(row).ifPresent(span -> {
+            String wallClock = OFFSET.matcher(
+                            row.tree().get("started_at").text().orElse(""))
+                    .replaceFirst("");
+            ParsedTimestamp.parse(wallClock)
+                    .ifPresent(local -> attributes.putJson(
+                            "utcOffsetMinutes",
+                            Long.toString((local.millis() - span.start().orElseThrow()) / 60_000)));
+            ParsedTimestamp.of(row.tree().get("updated_at"))
+                    .ifPresent(time -> attributes.put(
+                            "updated_at", Instant.ofEpochMilli(time.millis()).toString()));
+            sink.record(beginItem(ObservationKind.MEMORY, row)
+                    .key("trip", span.start(), readCreation(row))
+                    .span(span)
+                    .build());
+        });
     }
 
     private void writePlace(String table, JsonElement row) {

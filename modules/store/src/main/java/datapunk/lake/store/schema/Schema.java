@@ -87,7 +87,8 @@ public final class Schema {
             "V072_album_edits",
             "V073_display_names",
             "V074_connections",
-            "V075_imessage");
+            "V075_imessage",
+            "V076_imported_trips");
 
     private Schema() {}
 

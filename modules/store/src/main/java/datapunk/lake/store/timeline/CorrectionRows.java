@@ -27,6 +27,7 @@ import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.timeline.Timeline;
@@ -37,8 +38,10 @@ import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +65,18 @@ final class CorrectionRows {
         return Statements.inline(connection)
                 .query("select value from correction where shard_key = ? order by number", shard)
                 .list(row -> CorrectionJson.read(new JsonObject(row.getString(1))));
+    }
+
+    /** Derives the life of a timeline, with the imported trips and then these corrections. */
+    Life deriveLife(Timeline whole, List<Correction> corrections) throws SQLException {
+        List<Correction> all = new ArrayList<>();
+        Statements.inline(connection)
+                .query("select first_day, last_day, name from imported_trips(?)", shard)
+                .forEach(row -> all.add(new AddTrip(
+                        new DateRange(row.getObject(1, LocalDate.class), row.getObject(2, LocalDate.class)),
+                        row.getString(3))));
+        all.addAll(corrections);
+        return Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()), all);
     }
 
     /** The corrections that were added or undone since these were read. */
@@ -109,8 +124,7 @@ final class CorrectionRows {
     private void requireTarget(LifeEdit edit) throws SQLException {
         Timeline whole =
                 new TimelineRows(connection, shard, new ChangeBuilder()).read(TimelineRows.FIRST, TimelineRows.LAST);
-        if (Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()), all())
-                .hasTarget(edit)) {
+        if (deriveLife(whole, all()).hasTarget(edit)) {
             return;
         }
         Fault fault = switch (edit) {

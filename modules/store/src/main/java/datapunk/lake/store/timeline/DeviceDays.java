@@ -112,7 +112,7 @@ final class DeviceDays {
             Stream stream = days.getKey();
             if (stream.kind() == ObservationKind.FIX) {
                 fixDays.computeIfAbsent(stream, _ -> new TreeSet<>()).addAll(days.getValue());
-            } else if (stream.kind() != ObservationKind.STAY) {
+            } else if (stream.kind() != ObservationKind.STAY && stream.kind() != ObservationKind.MEMORY) {
                 for (Stream fixes : fixesDescribedBy(stream)) {
                     TreeSet<Integer> all = fixDays.computeIfAbsent(fixes, _ -> new TreeSet<>());
                     days.getValue().stream()

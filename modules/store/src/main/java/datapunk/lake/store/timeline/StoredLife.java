@@ -18,7 +18,6 @@ import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.Habits;
 import datapunk.lake.timeline.Timeline;
 import datapunk.lake.timeline.life.Life;
-import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Track;
@@ -300,7 +299,7 @@ final class StoredLife {
 
     Life updatePlaces(List<Correction> corrections) throws SQLException {
         Timeline whole = rows.read(TimelineRows.FIRST, TimelineRows.LAST);
-        Life life = Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()), corrections);
+        Life life = new CorrectionRows(connection, shard).deriveLife(whole, corrections);
         shown.part(TimelineScope.Part.TOTALS);
         new PlaceRows(connection, shard, shown).update(life, statements.names(), corrections);
         new OverviewRow(connection, shard, shown).update(life);

@@ -1,6 +1,7 @@
 package datapunk.lake.store.timeline;
 
 import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
@@ -43,11 +44,19 @@ public final class TimelineConsumer implements ChangeConsumer {
     /** The same for a short life, whose places still change quickly. */
     private static final Delay WHILE_STARTING = new Delay(Duration.ofMinutes(1), 2000);
 
+    /** The memories that the SQL function {@code imported_trips} reads. */
+    private static final Stream IMPORTED_TRIPS = Stream.of(Feed.measured("dawarich"), ObservationKind.MEMORY);
+
     private final int shortLife;
     private final ChangedDays changedDays = new ChangedDays(
             NAME,
             VERSION,
-            List.of(ObservationKind.FIX, ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.WORKOUT));
+            List.of(
+                    ObservationKind.FIX,
+                    ObservationKind.STAY,
+                    ObservationKind.MOVE,
+                    ObservationKind.WORKOUT,
+                    ObservationKind.MEMORY));
 
     /** The consumer of fixes. */
     public TimelineConsumer() {
@@ -78,6 +87,10 @@ public final class TimelineConsumer implements ChangeConsumer {
     public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
         boolean isRenewed = changedDays.isRenewed(connection, shard);
         Map<Stream, List<Integer>> changed = changedDays.next(connection, shard, Integer.MAX_VALUE);
+        changed.keySet().removeIf(stream -> stream.kind() == ObservationKind.MEMORY && !stream.equals(IMPORTED_TRIPS));
+        if (changed.containsKey(IMPORTED_TRIPS)) {
+            shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
+        }
         var life = new StoredLife(connection, shard, shown);
         boolean isDue = life.isDue();
         if (changed.isEmpty() && !isDue && !isRenewed) {

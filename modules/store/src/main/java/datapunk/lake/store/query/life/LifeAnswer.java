@@ -6,6 +6,8 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AddTrip;
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.store.query.scan.RowBatches;
@@ -83,6 +85,9 @@ public final class LifeAnswer {
 
     private static Life life(LakeSnapshot snapshot, Localities localities) {
         List<Correction> edits = new ArrayList<>();
+        snapshot.rows("imported_trips")
+                .forEach(row -> edits.add(
+                        new AddTrip(new DateRange(row.getLocalDate(0), row.getLocalDate(1)), row.getString(2))));
         snapshot.rows("life_edits").forEach(row -> edits.add(CorrectionJson.read(new JsonObject(row.getString(0)))));
         return Life.of(
                 LifeScan.stays(snapshot, Period.ALWAYS), LifeScan.moves(snapshot, Period.ALWAYS), localities, edits);
