@@ -99,8 +99,8 @@ const SENTENCES: Record<string, string> = {
   'The messages before it were kept': 'Die Nachrichten davor wurden gespeichert',
 
   // Dawarich
-  'Suggested and declined visits were left out': 'Vorgeschlagene und abgelehnte Besuche wurden ausgelassen',
-  'The lake finds stays in the points itself': 'Aufenthalte werden aus den Punkten neu ermittelt',
+  'Only confirmed visits are imported': 'Nur bestätigte Besuche werden importiert',
+  'The lake finds other stays in the points itself': 'Weitere Aufenthalte werden aus den Punkten neu ermittelt',
   'The folder “files” was left out, because it repeats the points': 'Der Ordner „files“ wurde ausgelassen, weil er die Punkte wiederholt',
   'To read one of its files anyway, unpack it and import it separately': 'Um eine seiner Dateien trotzdem zu lesen, entpacke sie und importiere sie einzeln',
   "Dawarich's settings, logs, statistics and tracks were left out": 'Einstellungen, Protokolle, Statistiken und Tracks von Dawarich wurden ausgelassen',
