@@ -110,7 +110,7 @@ final class DawarichRows {
         String status = row.tree().get("status").text().orElse("");
         if (status.equals("suggested") || status.equals("declined")) {
             sink.count(status + "_visits");
-            sink.assumed("Suggested and declined visits were left out. The lake finds stays in the points itself.");
+
             return;
         }
         if (!status.equals("confirmed")) {

@@ -15,6 +15,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,22 @@ final class DawarichReaderTest {
                 List.of(1, 2),
                 List.of(lines.positions().size(), whole.positions().size()));
         assertEquals(List.of(1, 1), List.of(lines.partial.size(), whole.partial.size()));
+    }
+
+    @Test
+    void aTripIsReadHoweverLongItsPathIs() {
+        String longer = "12.37 51.34, ".repeat(400_000);
+        for (byte[] file : List.of(SAMPLES.get("dawarich.trips.jsonl"), WHOLE)) {
+            CollectingSink sink = RecordingVisitor.of(TestArchives.text(
+                            new String(file, StandardCharsets.UTF_8).replace("LINESTRING (", "LINESTRING (" + longer)))
+                    .all();
+            assertEquals(read(file).only(ObservationKind.MEMORY), sink.only(ObservationKind.MEMORY));
+            assertEquals(
+                    read(file).positions().stream()
+                            .map(point -> point.position() + longer.length())
+                            .toList(),
+                    sink.positions().stream().map(PositionRecord::position).toList());
+        }
     }
 
     @Test
