@@ -21,7 +21,7 @@
   const g = w.add.guides
   const guides = [
     { icon: MapPin, ...g.android }, { icon: MapPin, ...g.iphone }, { icon: Archive, ...g.takeout }, { icon: Image, ...g.photos }, { icon: Mail, ...g.mail },
-    ...[g.whatsappAndroid, g.whatsappIphone, g.messenger, g.instagram, g.sms, g.telegram, g.googleChat].map((guide) => ({ icon: MessageCircle, ...guide })),
+    ...[g.whatsappAndroid, g.whatsappIphone, g.messenger, g.instagram, g.imessage, g.sms, g.telegram, g.googleChat].map((guide) => ({ icon: MessageCircle, ...guide })),
     { icon: Megaphone, ...g.x }, { icon: Megaphone, ...g.posts }, ...[g.spotify, g.listenbrainz, g.lastfm].map((guide) => ({ icon: Music, ...guide })), { icon: Film, ...g.netflix },
     ...[g.chrome, g.firefox, g.safari].map((guide) => ({ icon: Globe, ...guide })), ...[g.apple, g.samsung, g.fitbit].map((guide) => ({ icon: HeartPulse, ...guide })),
     { icon: Bike, ...g.strava }, { icon: Bike, ...g.garmin }, { icon: MapPin, ...g.polarsteps }, { icon: MapPin, ...g.swarm }, { icon: Route, ...g.owntracks },

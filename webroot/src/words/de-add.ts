@@ -82,6 +82,11 @@ export const add: typeof import('./en-add').add = {
       ],
       about: 'Kann einige Tage dauern. Enthält deine Direktnachrichten mit Fotos und Videos.',
     },
+    imessage: {
+      name: 'iMessage und SMS, Mac oder iPhone',
+      steps: ['Beende auf dem Mac die App Nachrichten. Wähle im Finder Gehe zu › *Gehe zum Ordner* und gib *~/Library* ein.', 'Kopiere den Ordner *Messages* auf den Schreibtisch, komprimiere die Kopie und ziehe das ZIP-Archiv hierher.', 'Ohne Mac: Sichere dein iPhone mit iTunes oder Apple-Geräte, ohne *Lokales Backup verschlüsseln*. Ziehe aus dem Ordner *3d* des Backups die Datei hierher, deren Name mit *3d0d7e5f* beginnt.'],
+      about: 'Dauert einige Minuten. Für die Anhänge eines iPhones importiere das ganze Backup; dabei kommen auch seine Fotos und anderen Dateien hinzu. Was nur in iCloud liegt, ist nicht enthalten.',
+    },
     sms: {
       name: 'SMS und Anrufe, Android',
       steps: ['Installiere die App *SMS Backup & Restore* von SyncTech.', 'Richte eine Sicherung von *Nachrichten* und *Anrufen* ein und speichere sie auf deinem Handy.', 'Kopiere die *XML*-Dateien, deren Namen mit sms und calls beginnen, auf dieses Gerät und ziehe sie hierher.'],

@@ -3,7 +3,7 @@ import type { chats as en } from './en-chats'
 
 export const chats: typeof en = {
   empty: 'Noch keine Chats',
-  emptyText: 'Importiere deine Chats aus WhatsApp, Messenger, Instagram oder Telegram oder eine Sicherung deiner SMS und Anrufe, um sie hier zu lesen und zu durchsuchen.',
+  emptyText: 'Importiere deine Chats aus WhatsApp, iMessage, Messenger, Instagram oder Telegram oder eine Sicherung deiner SMS und Anrufe, um sie hier zu lesen und zu durchsuchen.',
   guide: 'So exportierst du deine Chats',
   filter: 'Nach Name oder Nummer filtern',
   service: 'Dienst',

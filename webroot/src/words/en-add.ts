@@ -75,6 +75,11 @@ export const add = {
       ],
       about: 'Can take a few days. Includes your direct messages with their photos and videos.',
     },
+    imessage: {
+      name: 'iMessage and SMS, Mac or iPhone',
+      steps: ['On a Mac, quit Messages. In Finder, choose Go › *Go to Folder* and enter *~/Library*.', 'Copy the folder *Messages* to your desktop, compress the copy and drop the zip here.', 'Without a Mac, back up your iPhone with iTunes or Apple Devices, with *Encrypt local backup* turned off. In the backup’s folder *3d*, find the file whose name starts with *3d0d7e5f* and drop it here.'],
+      about: 'Takes a few minutes. To get an iPhone’s attachments, import the whole backup, which also adds its photos and other files. What is stored only in iCloud is not included.',
+    },
     sms: {
       name: 'SMS and calls, Android',
       steps: ['Install the app *SMS Backup & Restore* by SyncTech.', 'Set up a backup of *Messages* and *Phone calls*, and save it on your phone.', 'Copy the *XML* files whose names start with sms and calls to this device and drop them here.'],

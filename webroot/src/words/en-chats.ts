@@ -3,7 +3,7 @@ import { plural } from './format'
 /** Conversations, with their messages and calls. */
 export const chats = {
   empty: 'No chats yet',
-  emptyText: 'Import your chats from WhatsApp, Messenger, Instagram or Telegram, or a backup of your SMS and calls, to read and search them here.',
+  emptyText: 'Import your chats from WhatsApp, iMessage, Messenger, Instagram or Telegram, or a backup of your SMS and calls, to read and search them here.',
   guide: 'How to export your chats',
   filter: 'Filter by name or number',
   service: 'Service',
