@@ -94,6 +94,8 @@ final class Household implements AutoCloseable {
         settings.put("LAKE_MQTT_OUT", "lake");
         // Slow to refill, so that its keys stay in Redis.
         settings.put("LAKE_LIMIT_KEY", "1000/24h");
+        // Every receiver gets an invalid key, and must refuse it for that reason.
+        settings.put("LAKE_LIMIT_WRONG", "1000/1m");
         settings.put("LAKE_TRACES_SLOW_MILLIS", "1");
         redisUrl.ifPresent(url -> settings.put("LAKE_REDIS_URL", url));
         return settings;
