@@ -11,7 +11,7 @@
   const FEW = 8
   const APPS: [App, string][] = [
     ['owntracks', s.both], ['overland', 'iPhone'], ['gpslogger', 'Android'], ['traccar-client', s.both], ['dawarich', s.dawarich],
-    ['health-auto-export', s.iphoneHealth], ['health-connect-webhook', s.androidHealth], ['listenbrainz', s.music], ['colota', 'Android'], ['osmand', s.both],
+    ['health-auto-export', 'iPhone'], ['health-connect-webhook', 'Android'], ['listenbrainz', s.music], ['colota', 'Android'], ['osmand', s.both],
     ['phonetrack', 'Android'], ['ulogger', 'Android'], ['home-assistant', ''], ['traccar-server', s.server], ['webhook', s.webhook], ['api', s.api], ['other', s.other],
   ]
   let all = $state(false)

@@ -74,7 +74,7 @@ export const live: typeof import('./en-live').live = {
     music: { name: 'Musik', view: 'Musik ansehen', start: 'Spiele einen Titel ab.', connected: 'Jeder Titel erscheint an seinem Tag, sobald du ihn gehört hast.' },
   },
   apps: {
-    iphoneHealth: 'Apple Health', androidHealth: 'Gesundheitsdaten unter Android', music: 'Musik, per ListenBrainz-Protokoll',
+    music: 'ListenBrainz-Protokoll',
     both: 'iPhone und Android', dawarich: 'mit deinem API-Schlüssel', server: 'Server und seine Tracker', webhook: 'beliebiges JSON', api: 'HTTP-API', other: 'beliebige Tracking-App',
     more: 'Weitere', moreText: 'Apps, Server und Webhooks',
   },
@@ -108,7 +108,7 @@ export const live: typeof import('./en-live').live = {
       copy: () => 'Kopiere die URL, ohne sie zu öffnen.',
     },
     allowLinks: 'Falls die App ihn ablehnt, erlaube in ihren Einstellungen die externe Konfiguration.',
-    openHere: (app) => `${app} auf diesem Gerät öffnen`,
+    openHere: (app) => `${app} hier öffnen`,
     typeInstead: 'Manuell eingeben',
     scanInstead: 'QR-Code anzeigen',
     once: 'Der Schlüssel wird nur einmal angezeigt.',

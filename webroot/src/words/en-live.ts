@@ -75,7 +75,7 @@ export const live = {
     music: { name: 'Music', view: 'View music', start: 'Play a track.', connected: 'Each track appears on its day once you have listened to it.' },
   },
   apps: {
-    iphoneHealth: 'Apple Health', androidHealth: 'health data on Android', music: 'music, via the ListenBrainz protocol',
+    music: 'ListenBrainz protocol',
     both: 'iPhone and Android', dawarich: 'reuse your API key', server: 'server and its trackers', webhook: 'any JSON', api: 'HTTP API', other: 'any tracking app',
     more: 'More', moreText: 'apps, servers and webhooks',
   },

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, adds and removes the devices that send live. */
 @Command(
         name = "devices",
-        description = "List the devices that send locations, health data or plays, or connect one.",
+        description = "List phones and trackers that send live data, or connect one with a QR code.",
         synopsisSubcommandLabel = "[COMMAND]")
 final class DevicesCommand implements Callable<Integer> {
     private static final String DEVICE = "Device ID, as shown in the device list.";
