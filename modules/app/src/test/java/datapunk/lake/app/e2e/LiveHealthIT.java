@@ -1,6 +1,7 @@
 package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -181,6 +182,21 @@ class LiveHealthIT {
             assertEquals(0, new JsonObject(get(search, key).body()).getInteger("total"));
         }
         assertEquals(403, get("/api/answers?operation=total&subject=steps", key).statusCode());
+    }
+
+    @Test
+    void aLiveLinkDoesNotShowTheRouteOfAWorkout() {
+        var share = new JsonObject(
+                http.post("/api/shares", JsonObject.of("live", true)).body());
+        send("/in", addDevice("health-auto-export"), """
+                {'data':{'workouts':[{'name':'Run','start':%1$s,'route':[{'lat':1,'lon':2,'timestamp':%1$s}]}]}}
+                """.formatted(System.currentTimeMillis()));
+        http.text("/api/live/devices/health-auto-export/journals");
+
+        var shared = new JsonObject(
+                get("/api/shared", "Bearer " + share.getString("token")).body());
+        assertEquals("live", shared.getString("kind"));
+        assertNull(shared.getValue("position"));
     }
 
     @Test

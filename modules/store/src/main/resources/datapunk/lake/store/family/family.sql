@@ -17,6 +17,8 @@ left join lateral (
            b.accuracy[least(b.at, cardinality(b.accuracy))] as accuracy
     from live_device d
     join stream s on s.shard_key = d.shard_key and s.feed = 'live.' || d.id and s.kind = 'fix'
+        -- The route of a workout is not a live position.
+        and d.settings ->> 'app' is distinct from 'health-auto-export'
     cross join lateral (
         select last, newest from journal j
         where j.shard_key = d.shard_key and j.device = d.id and j.day <= current_date + 1

@@ -2,6 +2,8 @@
 select f.time, b.lon[i.at] as lon, b.lat[i.at] as lat, b.accuracy[least(i.at, cardinality(b.accuracy))] as accuracy
 from live_device d
 join stream s on s.shard_key = d.shard_key and s.feed = 'live.' || d.id and s.kind = 'fix'
+    -- The route of a workout is not a live position.
+    and d.settings ->> 'app' is distinct from 'health-auto-export'
 cross join lateral (
     select * from block b
     where b.shard_key = d.shard_key and b.stream = s.id and b.day <= $4::int and (b.day < $4 or b.t[1] <= $5::int)
