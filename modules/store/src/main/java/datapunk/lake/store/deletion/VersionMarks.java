@@ -64,9 +64,9 @@ public record VersionMarks(Connection connection, int shard) {
             }
         });
         return items.stream()
-                .filter(item -> item.kind() == ObservationKind.CHAT
-                        ? times.contains(item.span().start().orElse(Long.MIN_VALUE))
-                        : !streams.isEmpty() && streams.contains(findStream(item)))
+                .filter(item -> (item.kind() == ObservationKind.CHAT
+                                && times.contains(item.span().start().orElse(Long.MIN_VALUE)))
+                        || (!streams.isEmpty() && streams.contains(findStream(item))))
                 .toList();
     }
 

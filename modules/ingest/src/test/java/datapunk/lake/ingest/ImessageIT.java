@@ -1,0 +1,61 @@
+package datapunk.lake.ingest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.ingest.source.WalkFunction;
+import datapunk.lake.testkit.TestDatabase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("integrity")
+final class ImessageIT {
+    private static final String SHOWN = "select string_agg(body, ',' order by t) from current_item";
+
+    @Test
+    void copiesFromTwoDevicesAndALateLogShowEachMessageOnce(@TempDir Path folder) throws Exception {
+        TestDatabase database = RealLake.newDatabase();
+        FormatReaders readers = FormatReaders.standard();
+        Path mac = folder.resolve("chat.db");
+        Path log = folder.resolve("chat.db-wal");
+        Path phone = folder.resolve("sms.db");
+        try (var lake = new RealLake(database, readers, Clock.systemUTC(), WalkFunction.of(readers));
+                Connection connection = DriverManager.getConnection("jdbc:sqlite:" + mac);
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("""
+                    create table handle (id);
+                    create table message (guid, text, date, date_edited, is_from_me);
+                    insert into message values ('A', 'Hello', 700000000, 0, 1), ('B', 'Lunch?', 700000060, 0, 1)""");
+            Files.copy(mac, phone);
+            statement.executeUpdate("""
+                    update message set date = date + 1;
+                    pragma journal_mode = wal;
+                    update message set text = 'Dinner?', date_edited = 700000090 where guid = 'B';
+                    insert into message values ('C', 'Yes', 700000120, 0, 0)""");
+
+            assertEquals(Ledger.Status.FAILED, lake.load(log).status());
+            lake.load(mac, log);
+            assertEquals("Hello,Dinner?,Yes", database.queryText(SHOWN));
+            UUID hello = UUID.fromString(database.queryText("select id from item where body = 'Hello'"));
+            var selection = new RemovalApi.Selection(
+                    RealLake.OWNER, List.of(new ItemId(1_678_307_201_000L, hello)), ZoneId.of("UTC"));
+            lake.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, OriginalsPolicy.KEEP, false, false));
+            lake.load(phone);
+            assertEquals("Dinner?,Yes", database.queryText(SHOWN));
+        }
+    }
+}
