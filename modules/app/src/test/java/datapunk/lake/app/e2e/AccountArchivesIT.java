@@ -131,6 +131,30 @@ final class AccountArchivesIT {
         }
     }
 
+    private static void loadVoicemail(int year) throws IOException {
+        String name = "Bo - Voicemail - " + year + "-01-01T08_00_00Z";
+        String part = "takeout-" + year + "0201T101010Z-00";
+        lake.load(
+                zip(part + "1.zip", "Voice/Calls/" + name + ".mp3", "recording"),
+                zip(
+                        part + "2.zip",
+                        "Voice/Calls/" + name + ".html",
+                        "<html><div class='haudio'><a class='tel' href='tel:+12025550177'><span>Bo</span></a><abbr class='published' title='"
+                                + year + "-01-01T08:00:00Z'></abbr><audio src='" + name
+                                + ".mp3'></audio></div></html>"));
+    }
+
+    @Test
+    void aDeletedConversationLosesItsRecordingsAlsoInALaterTakeout() throws IOException {
+        loadVoicemail(2023);
+        assertTrue(http.text("/api/export?kind=documents").contains("Voicemail"));
+        String chat = list("/api/chats?q=Bo", "conversations").getFirst().getString("id");
+        var response = http.post("/api/items/delete", JsonObject.of("ids", List.of(chat), "attachments", true));
+        assertEquals(200, response.statusCode(), response::body);
+        loadVoicemail(2024);
+        assertFalse(http.text("/api/export?kind=documents").contains("Voicemail"));
+    }
+
     private static String writeVoice(String reply) {
         return "<html><div class='hChatLog hfeed'><div class='message'><abbr class='dt' title='2025-04-08T08:00:00.250Z'></abbr><a class='tel' href='tel:+12025550100'><abbr>Me</abbr></a><q>Tea?</q></div>"
                 + reply + "</div></html>";

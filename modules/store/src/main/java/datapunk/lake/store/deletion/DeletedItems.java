@@ -4,7 +4,6 @@ import datapunk.lake.bus.store.Observations;
 import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
@@ -114,7 +113,7 @@ public record DeletedItems(Connection connection, int shard) {
         Set<Item> kept = Collections.newSetFromMap(new IdentityHashMap<>());
         kept.addAll(wanted.items());
         List<Item> skipped = reported.items().stream()
-                .filter(item -> item.kind() == ObservationKind.CHAT
+                .filter(item -> item.kind().isInConversation()
                         && !kept.contains(item)
                         && item.attributes().contains("\"attachments\""))
                 .toList();

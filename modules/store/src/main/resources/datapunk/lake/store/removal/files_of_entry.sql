@@ -1,6 +1,6 @@
 -- The IDs of the chat files of an entry's messages and conversations. It needs the messages, so it precedes their deletion.
 with marks as (
-    select * from removed_item where shard_key = ? and entry = ? and kind = 'chat'
+    select * from removed_item where shard_key = ? and entry = ? and kind in ('chat', 'call')
 )
 select f.id
 from marks r

@@ -6,7 +6,7 @@ with asked as (
 ), mentions as materialized (
     select i.parent, attachment_key(f ->> 'folder', f ->> 'name') as name
     from asked a
-    join stream s on s.shard_key = a.shard and s.kind = 'chat'
+    join stream s on s.shard_key = a.shard and s.kind in ('chat', 'call')
     join stored_item i on i.shard_key = a.shard and i.stream = s.id and i.attributes -> 'attachments' is not null
     cross join jsonb_path_query(i.attributes, '$.attachments[*]') f
 ), unused as materialized (

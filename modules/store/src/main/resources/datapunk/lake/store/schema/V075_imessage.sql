@@ -74,3 +74,11 @@ create or replace function chat_path_certainty(path text) returns int language s
             | (json|html)/chat_history[./] | chat_media/ )' then 1
         else 0 end
 $$;
+
+-- The parts of a Takeout count as one archive too, because a message and its attachment can be in different ones.
+create or replace function path_container(path text) returns text language sql immutable as $$
+    select case when $1 ~ '(^|/)(facebook|instagram)-[^/]*!/(?!.*!/)' then 'meta!/'
+                when $1 ~ '(^|/)takeout-\d{8}T[^/]*!/(?!.*!/)' then 'takeout!/'
+                when strpos($1, '!/') > 0 then left($1, length($1) - length(split_part($1, '!/', -1)))
+                else left($1, strpos($1, '/')) end
+$$;
