@@ -62,7 +62,7 @@
     <div class="body">
       {#if isCall}
         {@const Icon = message.call === 'missed' ? PhoneMissed : Phone}
-        <p class="fact"><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{callText(message)}</p>
+        <p class="fact" style:width={text ? '100%' : undefined}><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{callText(message)}</p>
       {/if}
       {#if text}<LinkedText {text} />{:else if isEmpty}<p class="dim">{w.chats.noText}</p>{/if}
       {#if text !== message.text}<button class="link" onclick={() => (isExpanded = true)}>{w.chats.showAll}</button>{/if}

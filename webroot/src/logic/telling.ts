@@ -60,7 +60,8 @@ export function endOf(h: HandoverState, interrupted: number, years: string | und
   const found = foundText(h.ledgers.flatMap((l) => l.files))
   if (!h.ledgers.length) return { about: w.add.partly, sign: 'bad', title: w.add.filesNeedYou(bad), text: '' }
   if (h.ledgers.some((l) => l.status === 'cancelled')) return { about: w.add.stopped, sign: '', title: found ? w.add.stoppedAt(found) : w.add.stoppedAtOnce, text: '' }
-  if (h.ledgers.some((l) => l.unrecognised)) return { about: h.name, sign: 'bad', title: w.importFindings.title, text: found && w.importFindings.found(found) }
+  const unrecognised = h.ledgers.flatMap((l) => l.unrecognised ?? []).map((u) => fileName(u.archive))
+  if (unrecognised.length) return { about: unrecognised.join(', '), sign: 'bad', title: w.importFindings.title, text: found && w.importFindings.found(found) }
   const [first] = h.files
   if (!found) return { about: bad ? w.add.notRead(first && h.files.length === 1 ? fileName(first.name) : h.name) : w.add.isIn(h.name), sign: bad ? 'bad' : 'ok', title: w.add.nothingFound, text: '' }
   const rejected = h.ledgers.reduce((sum, l) => sum + l.rejected, 0)

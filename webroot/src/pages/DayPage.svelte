@@ -201,7 +201,7 @@
     {#if hasMap && !editor.panel}<ShareButton subject={{ from: isoOf(day), to: isoOf(day) }} label={w.sharing.share.day} look="icon" />{/if}
     <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
     {#if hours !== 24 && parts.length && !isLoading}<p class="lead">{w.day.hours(hours)}</p>{/if}
-    {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
+    {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{trip.name ?? w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
     {#if isPhone && !editor.panel}{@render hourRibbon(width - 40)}{/if}
     {#if isLoading}
       <div class="skeleton"></div>
