@@ -26,6 +26,10 @@ describe('several files', () => {
       ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Try downloading it again.'], ['bad', 'The file is damaged or incomplete. The readable part was imported.'], ['in', '1 record'],
     ])
   })
+  test('an encrypted iPhone backup says what to do', () => {
+    const files = [file('a.zip', { partial: true }), file('a.zip!/3d', { format: 'imessage', status: 'failed', partial: true, message: 'Back up again.' })]
+    expect(filesOf({ handed: [], ledger: ledger(files, { status: 'done' }) })).toMatchObject([{ isIntact: true, text: 'Back up again.' }])
+  })
   test('an intact archive names the file in it that is cut off', () => {
     const state = (message: string) => filesOf({ handed: [], ledger: ledger([file('a.zip', { partial: true, message })], { status: 'done' }) })[0]
     expect(state('a.zip!/old/sms.xml: The file is truncated at byte 9.')).toMatchObject({

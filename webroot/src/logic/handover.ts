@@ -87,8 +87,12 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
   return found.length || !read ? found.join(', ') : w.add.entries(read)
 }
 
+/** An encrypted backup or a log without its database. The file is intact, and its message says what to do. */
+const needsAction = (f: LedgerFile): boolean => f.format === 'imessage' && f.status === 'failed' && !!f.message
+
 /** What is wrong with a file, in a sentence without advice on formats. */
 export function problemOf(f: LedgerFile): string {
+  if (needsAction(f)) return w.add.note(f.message ?? '')
   const inner = findInnerProblem(f)
   if (inner) return w.add.innerProblem(inner.name, inner.more)
   if (f.partial) return w.add.cutOff
@@ -106,11 +110,11 @@ export function filesOf(i: ImportState): FileState[] {
   let before = 0
   return [...sizes].map(([name, bytes]): FileState => {
     const parts = listed.filter((f) => outer(f.path) === name)
-    const bad = parts.find((f) => f.path === name && problemOf(f)) ?? parts.find(problemOf)
+    const bad = parts.find(needsAction) ?? parts.find((f) => f.path === name && problemOf(f)) ?? parts.find(problemOf)
     const read = (i.progress?.bytes ?? 0) - before
     before += bytes
     if (name === now) return { name, bytes, state: 'reading', share: bytes ? Math.max(0, Math.min(1, read / bytes)) : 0, text: '' }
-    if (bad) return { name, bytes, state: 'bad', share: 1, text: problemOf(bad), isIntact: !!findInnerProblem(bad) }
+    if (bad) return { name, bytes, state: 'bad', share: 1, text: problemOf(bad), isIntact: needsAction(bad) || !!findInnerProblem(bad) }
     if (parts.length || hasEnded(statusOf(i))) return { name, bytes, state: 'in', share: 1, text: foundText(parts) || w.add.nothingInside }
     return { name, bytes, state: 'waits', share: 0, text: w.add.waits }
   })
