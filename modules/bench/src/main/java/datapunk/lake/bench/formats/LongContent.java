@@ -16,7 +16,7 @@ final class LongContent {
     /** The sample as a content of about this many bytes. @param name of its file */
     static byte[] of(String name, byte[] sample, int bytes) {
         if (name.endsWith(".sqlite")) {
-            return LongHistory.of(sample, bytes);
+            return name.startsWith("imessage") ? LongHistory.addMessages(sample, bytes) : LongHistory.of(sample, bytes);
         }
         // Each byte is one character.
         String text = new String(sample, StandardCharsets.ISO_8859_1);
@@ -75,6 +75,9 @@ final class LongContent {
 
     /** The cells of a history in HTML, or the first of the elements of which an XML has one for each record. */
     private static int[] record(String name, String text) {
+        if (name.startsWith("google-voice")) {
+            return new int[] {text.indexOf("<div class=\"message"), text.lastIndexOf("</div></body>")};
+        }
         if (name.endsWith(".html")) {
             return new int[] {text.indexOf("<div class=\"outer-cell"), text.lastIndexOf("</div></body>")};
         }

@@ -10,9 +10,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A large history database of Chrome, and a plain query of it as the baseline. */
+/** A large history database of Chrome or Messages, and a plain query of it as the baseline. */
 final class LongHistory {
     private static final int BYTES_PER_VISIT = 50;
+    private static final int BYTES_PER_MESSAGE = 200;
     private static final int VISITS_PER_PAGE = 4;
 
     private LongHistory() {}
@@ -31,12 +32,32 @@ final class LongHistory {
         });
     }
 
-    /** Reads every value of every visit, and returns their number. */
+    /** The sample of Messages with copies of a message whose text is in a typed stream, of about this many bytes. */
+    static byte[] addMessages(byte[] sample, int bytes) {
+        return onCopy(sample, (statement, file) -> {
+            statement.execute("with recursive n(i) as (select 100 union all select i + 1 from n where i < "
+                    + bytes / BYTES_PER_MESSAGE
+                    + ") insert into message (ROWID, guid, attributedBody, handle_id, date, is_from_me)"
+                    + " select i, 'copy-' || i, attributedBody, handle_id, date + i * 60000000000, i % 2"
+                    + " from n, (select * from message where attributedBody is not null limit 1)");
+            statement.execute("insert into chat_message_join select 1, ROWID from message where ROWID >= 100");
+            return Files.readAllBytes(file);
+        });
+    }
+
+    private static String chooseQuery(Statement statement) throws SQLException {
+        try (ResultSet table = statement.executeQuery("select 1 from sqlite_master where name = 'message'")) {
+            return table.next()
+                    ? "select * from chat_message_join j join message m on m.ROWID = j.message_id"
+                    : "select v.*, u.url, u.title from visits v join urls u on u.id = v.url";
+        }
+    }
+
+    /** Reads every value of every visit or message, and returns their number. */
     static long read(byte[] content) {
         return onCopy(content, (statement, _) -> {
             long values = 0;
-            try (ResultSet rows =
-                    statement.executeQuery("select v.*, u.url, u.title from visits v join urls u on u.id = v.url")) {
+            try (ResultSet rows = statement.executeQuery(chooseQuery(statement))) {
                 int columns = rows.getMetaData().getColumnCount();
                 while (rows.next()) {
                     for (int i = 1; i <= columns; i++) {

@@ -87,11 +87,16 @@ public final class DawarichReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         byte[] start = content.bytes().readNBytes(ContentHead.LENGTH);
-        var bytes = new TripPathFilter(new SequenceInputStream(new ByteArrayInputStream(start), content.bytes()));
+        var whole = new SequenceInputStream(new ByteArrayInputStream(start), content.bytes());
+        var bytes = new TripPathFilter(whole);
         var rows = new DawarichRows(sink);
         Optional<String> table = findTable(JsonOutline.of(new ContentHead(start)));
         if (table.isPresent()) {
-            JsonRecords.read(bytes, DROPPED, sink, row -> rows.write(table.get(), bytes.restoreOffset(row)));
+            JsonRecords.read(
+                    table.get().equals("trips") ? bytes : whole,
+                    DROPPED,
+                    sink,
+                    row -> rows.write(table.get(), bytes.restoreOffset(row)));
             if (content.isAlone() && table.get().equals("visits")) {
                 sink.assumed(ONLY_CONFIRMED);
             }

@@ -8,8 +8,8 @@ import datapunk.lake.formats.Sink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
 
 /** Reads the web pages of Google Voice, each of which has one call or some text messages. It parses one message at a time. */
 public final class GoogleVoiceReader implements FormatReader {
@@ -64,13 +64,14 @@ public final class GoogleVoiceReader implements FormatReader {
     }
     /** The text has one character for each byte until a part is complete, so that its offsets are those of the file. */
     private static void readParts(InputStream bytes, VoicePage page, Sink sink) throws IOException {
+        Parser parser = Parser.htmlParser();
         var rest = new StringBuilder();
         byte[] buffer = new byte[BUFFER];
         long offset = 0;
         for (int count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
             rest.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
             for (int end = rest.indexOf(MESSAGE, 1); end > 0; end = rest.indexOf(MESSAGE, 1)) {
-                page.add(parse(rest.substring(0, end)), offset);
+                page.add(parse(parser, rest.substring(0, end)), offset);
                 rest.delete(0, end);
                 offset += end;
             }
@@ -85,7 +86,7 @@ public final class GoogleVoiceReader implements FormatReader {
         if (isWhole
                 || rest.indexOf("deletedStatusContainer") >= 0
                 || (textEnd > 0 && rest.indexOf("</div>", textEnd) > 0)) {
-            page.add(parse(rest.toString()), offset);
+            page.add(parse(parser, rest.toString()), offset);
         }
         if (!isWhole) {
             sink.partial("The file is truncated at byte " + (offset + rest.length())
@@ -93,8 +94,10 @@ public final class GoogleVoiceReader implements FormatReader {
         }
     }
 
-    private static Element parse(String latin1) {
-        return Jsoup.parse(new String(latin1.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
-                .replace('\0', '\uFFFD'));
+    private static Element parse(Parser parser, String latin1) {
+        return parser.parseInput(
+                new String(latin1.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
+                        .replace('\0', '\uFFFD'),
+                "");
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class DawarichReaderTest {
     private static final Map<String, byte[]> SAMPLES = SampleFiles.all();
     private static final byte[] WHOLE = SAMPLES.get("dawarich.json");
-    private static final byte[] POINTS = SAMPLES.get("dawarich.points.jsonl");
+    private static final byte[] POINTS = SAMPLES.get("dawarich.2025-04.lines.json");
     private static final String MANIFEST =
             "{\"format_version\":2,\"dawarich_version\":\"1.7.5\",\"counts\":{\"areas\":1,\"trips\":1,\"points\":2,\"visits\":4}}";
 
