@@ -1403,7 +1403,7 @@ paths:
         - {name: person, in: query, description: 'A name, for `contact`.', schema: {type: string}}
         - {name: person_id, in: query, description: 'A `PersonId`. It overrides `person`.', schema: {type: string}}
         - {name: channel, in: query, description: 'For `contact`. `written` is email and chat together.', schema: {type: string, enum: [email, chat, call, written]}}
-        - {name: service, in: query, description: 'For `contact`.', schema: {type: string, enum: [whatsapp, telegram, sms]}}
+        - {name: service, in: query, description: 'For `contact`.', schema: {type: string, enum: [whatsapp, telegram, sms, imessage]}}
         - {name: direction, in: query, description: '`sent` or `received` for `contact`; `to` or `from` the place for `moves`.', schema: {type: string, enum: [sent, received, to, from]}}
         - {name: mode, in: query, description: 'For `moves`.', schema: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}}
         - {name: sport, in: query, description: 'For `workouts`.', schema: {type: string, enum: [run, ride, walk, swim, ski, row, other, hike, yoga, strength]}}
@@ -9047,7 +9047,7 @@ components:
         person: {type: string}
         person_id: {type: string}
         channel: {type: string, enum: [email, chat, call, written]}
-        service: {type: string, enum: [whatsapp, telegram, sms]}
+        service: {type: string, enum: [whatsapp, telegram, sms, imessage]}
         direction: {type: string, enum: [sent, received, to, from]}
         mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
         sport: {type: string, enum: [run, ride, walk, swim, ski, row, other, hike, yoga, strength]}
@@ -9338,7 +9338,7 @@ components:
       required: [id, service, title, addresses, contact, last]
       properties:
         id: {type: string, format: uuid}
-        service: {type: string, description: '`whatsapp`, `messenger`, `instagram`, `sms`, `telegram` or `x`. More may be added.'}
+        service: {type: string, description: '`whatsapp`, `messenger`, `instagram`, `sms`, `telegram`, `imessage`, `google.chat`, `google.voice` or `x`. More may be added.'}
         title: {type: string}
         addresses: {type: array, items: {type: string}, description: The phone numbers or email addresses of the other side.}
         contact: {$ref: '#/components/schemas/LinkedContact'}

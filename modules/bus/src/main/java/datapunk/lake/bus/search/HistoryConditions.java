@@ -42,7 +42,8 @@ public record HistoryConditions(
     public enum Service {
         WHATSAPP,
         TELEGRAM,
-        SMS
+        SMS,
+        IMESSAGE
     }
 
     /** Whether the user sent or received a message or call, or whether a move led to or from the place. */
