@@ -9,6 +9,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -157,6 +158,21 @@ class ManyFilesIT extends BrowserTestCase {
             session.byTestId("files").setInputFiles(file);
             ledger(session, "done", "takeout-001.zip");
             assertEquals(List.of("8388608", "16777216"), sent);
+        }
+    }
+
+    @Test
+    void anArchiveThatWasNotUnderstoodSaysSoFirst(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("diary.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("<b>days.json"));
+            zip.write("{\"mood\":3}".getBytes(StandardCharsets.UTF_8));
+        }
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            session.go("#/add").byTestId("files").setInputFiles(file);
+            assertEquals(
+                    "Most of this data was not understood.",
+                    ledger(session, "done", "<b>days.json").locator("h2").innerText());
         }
     }
 
