@@ -11,7 +11,11 @@ public final class WorkspaceException extends IOException {
         super(message, cause);
     }
 
-    /** The content cannot be read without another file or a key. @param message sentences for the user */
+    /**
+     * The content cannot be read without another file or a key.
+     *
+     * @param message sentences for the user
+     */
     public WorkspaceException(String message) {
         super(message);
     }

@@ -27,7 +27,11 @@ final class HealthRecord {
     private final int index;
     private boolean isRejected;
 
-    /** Begins the next element. @param sender counts of different senders are not added where they overlap */
+    /**
+     * Begins the next element.
+     *
+     * @param sender counts of different senders are not added where they overlap
+     */
     HealthRecord(JsonTree source, String sender, Elements elements) {
         this.source = source;
         this.fields = new Fields(source);
@@ -62,7 +66,11 @@ final class HealthRecord {
         return time.map(ParsedTimestamp::millis).orElse(0L);
     }
 
-    /** Takes its start and end. @param length milliseconds that it lasts if it states no end */
+    /**
+     * Takes its start and end.
+     *
+     * @param length milliseconds that it lasts if it states no end
+     */
     Span takeSpan(long length) {
         long start = takeTime("start", "startDate", "start_time", "date", "time");
         String[] ends = {"end", "endDate", "end_time"};

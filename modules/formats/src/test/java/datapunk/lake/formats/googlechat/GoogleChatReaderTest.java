@@ -101,7 +101,7 @@ final class GoogleChatReaderTest {
         List<String> wrong = new ArrayList<>();
         for (String language :
                 "en en-GB en-CA de fr fr-CA es es-MX it pt nl sv da nb fi pl cs hu ro ru uk el tr ja ko zh zh-TW id vi th he ar hi ca hr"
-                        .split(" ")) {
+                        .split(" ", -1)) {
             var format = DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.LONG)
                     .withLocale(Locale.forLanguageTag(language));
             for (int day = 0; day < 365; day += 9) {
