@@ -42,8 +42,8 @@ public record HistoryConditions(
     public enum Service {
         WHATSAPP,
         TELEGRAM,
-        SMS,
-        IMESSAGE
+        IMESSAGE,
+        SMS
     }
 
     /** Whether the user sent or received a message or call, or whether a move led to or from the place. */
