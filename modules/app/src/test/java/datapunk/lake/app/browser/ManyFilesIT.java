@@ -172,7 +172,10 @@ class ManyFilesIT extends BrowserTestCase {
             session.go("#/add").byTestId("files").setInputFiles(file);
             assertEquals(
                     "Most of this data was not understood.",
-                    ledger(session, "done", "<b>days.json").locator("h2").innerText());
+                    ledger(session, "done", "<b>days.json")
+                            .locator("h2")
+                            .first()
+                            .innerText());
         }
     }
 
