@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.LedgerTable;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -153,6 +155,29 @@ final class AccountArchivesIT {
         assertEquals(200, response.statusCode(), response::body);
         loadVoicemail(2024);
         assertFalse(http.text("/api/export?kind=documents").contains("Voicemail"));
+    }
+
+    @Test
+    void picturesOfChatsArePrivateWithoutTheirMessages() throws SQLException {
+        var expected = Map.of(
+                "0A1B2C3D-0000-4000-8000-0A1B2C3D4E5F/IMG_1.HEIC",
+                1,
+                "DM aB3-xQAAAAE/File-a.jpg",
+                2,
+                "Calls/Bo - Text - 2024-01-01T08_00_00Z-1-1.jpg",
+                2,
+                "Holiday/IMG_1.HEIC",
+                0,
+                "0A1B2C3D-0000-4000-8000-0A1B2C3D4E5F/tax.pdf",
+                0);
+        try (var connection = lake.database().connect()) {
+            for (var path : expected.entrySet()) {
+                assertEquals(
+                        (long) path.getValue(),
+                        Statements.inline(connection).queryLong("select chat_path_certainty(?)", path.getKey()),
+                        path.getKey());
+            }
+        }
     }
 
     private static String writeVoice(String reply) {

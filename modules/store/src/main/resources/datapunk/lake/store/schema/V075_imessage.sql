@@ -71,6 +71,7 @@ create or replace function chat_path_certainty(path text) returns int language s
             | (Chat|Data)Export_\d[^/]*/(result\.json|lists/chats\.html)$
             | Google[ ]Chat/Groups/ | Hangouts/Hangouts\.json$ | Voice/(Calls|Spam)/
             | Attachments/[0-9a-f]{2}/\d\d/ | at_\d+_[0-9A-F-]{36}/
+            | ^[0-9A-F]{8}(-[0-9A-F]{4}){3}-[0-9A-F]{12}/[^/]+\.(jpe?g|JPE?G|heic|HEIC|png|PNG|gif|GIF|mov|MOV|mp4|MP4|m4a|amr)$
             | (json|html)/chat_history[./] | chat_media/ )' then 1
         else 0 end
 $$;
