@@ -106,6 +106,7 @@ const SENTENCES: Record<string, string> = {
   'If the browser was running when this file was copied, its latest visits are in a -wal file': 'Falls der Browser beim Kopieren lief, stehen die letzten Besuche in einer -wal-Datei',
   'Import both files in one zip under their original names, or quit the browser and copy the file again': 'Importiere beide Dateien unter ihren ursprünglichen Namen in einem ZIP-Archiv, oder beende den Browser und kopiere die Datei erneut',
   'Without user_info.json, the export does not say which messages are yours': 'Ohne user_info.json nennt der Export nicht, welche Nachrichten von dir sind',
+  'The export has too many chat files to link all names and attachments': 'Der Export hat zu viele Chat-Dateien, um alle Namen und Anhänge zuzuordnen',
   'Import all parts of the Takeout together': 'Importiere alle Teile des Takeouts gemeinsam',
   'Attachments with the same name were matched to their messages in order': 'Gleichnamige Anhänge wurden ihren Nachrichten der Reihe nach zugeordnet',
   'Unanswered messages name no number; assumed the one that the contact used at the time': 'Unbeantwortete Nachrichten nennen keine Nummer; die damalige Nummer des Kontakts wurde angenommen',

@@ -11,6 +11,9 @@ import java.util.TreeMap;
 /** Empties the paths of trips. A path repeats every point of its trip, so it often exceeds the size limit of a JSON element. */
 final class TripPathFilter extends InputStream {
     private static final String START = "\"path\":\"LINESTRING";
+    /** Later paths are kept, so that a file cannot fill the memory with offsets. */
+    private static final int MAX_PATHS = 100_000;
+
     private final InputStream source;
     /** How many bytes were removed up to each offset of the result. */
     private final NavigableMap<Long, Long> removed = new TreeMap<>(Map.of(0L, 0L));
@@ -55,6 +58,9 @@ final class TripPathFilter extends InputStream {
     }
 
     private boolean keep(byte next) {
+        if (removed.size() > MAX_PATHS) {
+            return true;
+        }
         if (matched < START.length()) {
             matched = next == START.charAt(matched) ? matched + 1 : next == '"' ? 1 : 0;
             return true;

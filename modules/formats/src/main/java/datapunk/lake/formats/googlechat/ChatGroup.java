@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The name and members of a direct message or space in Google Chat. */
 final class ChatGroup {
@@ -45,6 +46,12 @@ final class ChatGroup {
         });
         return group;
     }
+
+    Stream<String> listTexts() {
+        return Stream.concat(
+                Stream.of(name), members.stream().flatMap(member -> Stream.of(member.name(), member.email())));
+    }
+
     /** Returns the name of the member with this address, or else the address. */
     String nameMember(String email) {
         return members.stream()

@@ -57,7 +57,7 @@ public final class GoogleChatReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         sink.count("files");
-        TakeoutSurvey survey = TakeoutSurvey.of(content);
+        TakeoutSurvey survey = TakeoutSurvey.of(content, sink);
         var bytes = new RewindableInput(content.bytes());
         try {
             ChatGroup group = survey.findGroup(content).orElseGet(() -> ChatGroup.read(bytes));

@@ -3,6 +3,7 @@ package datapunk.lake.formats.googlechat;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ExportFiles;
+import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.json.JsonElementReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,24 +30,36 @@ final class TakeoutSurvey implements ExportFiles.Survey {
     /** The owner's name is in another element. */
     private static final Pattern OTHER_NUMBER = Pattern.compile("href=\"tel:([^\"]{3,30})\"\\s*>\\s*<span");
 
-    private static final int MAX_FACTS = 200_000;
+    /** The estimated memory at which the survey stops. */
+    private static final int MAX_BYTES = 32 << 20;
+
+    private static final int BYTES_PER_TEXT = 100;
     private final Set<String> owners = new HashSet<>();
     private final Map<String, ChatGroup> groups = new HashMap<>();
     private final Map<String, NavigableMap<String, String>> numbers = new HashMap<>();
     private final Map<String, String> extensions = new HashMap<>();
-    private int facts;
+    private long used;
 
-    static TakeoutSurvey of(Content content) {
-        return content.workspace().export().survey(TakeoutSurvey.class, TakeoutSurvey::new);
+    static TakeoutSurvey of(Content content, Sink sink) {
+        TakeoutSurvey survey = content.workspace().export().survey(TakeoutSurvey.class, TakeoutSurvey::new);
+        if (survey.used > MAX_BYTES) {
+            sink.assumed("The export has too many chat files to link all names and attachments.");
+        }
+        return survey;
+    }
+
+    private boolean reserve(String name) {
+        used += BYTES_PER_TEXT + name.length();
+        return used <= MAX_BYTES;
     }
 
     @Override
     public boolean select(String path) {
         String name = toName(path);
         if (name.equals("group_info.json") || name.equals("user_info.json")) {
-            return facts++ < MAX_FACTS;
+            return reserve(path);
         }
-        if (!name.contains("- ") || !VOICE_FILE.matcher(path).find() || facts++ >= MAX_FACTS) {
+        if (!name.contains("- ") || !VOICE_FILE.matcher(path).find() || !reserve(name)) {
             return false;
         }
         int dot = name.lastIndexOf('.');
@@ -72,11 +85,15 @@ final class TakeoutSurvey implements ExportFiles.Survey {
                     user.tree()
                             .get("email")
                             .nonBlankText()
+                            .filter(this::reserve)
                             .ifPresent(email -> owners.add(email.toLowerCase(Locale.ROOT)));
                 }
             });
         } else if (path.endsWith("group_info.json")) {
-            groups.put(toFolder(path), ChatGroup.read(bytes));
+            ChatGroup group = ChatGroup.read(bytes);
+            if (group.listTexts().allMatch(this::reserve)) {
+                groups.put(toFolder(path), group);
+            }
         }
     }
 

@@ -38,7 +38,7 @@ final class VoicePage {
             Map.of("placed", "outgoing", "received", "incoming", "missed", "missed", "voicemail", "voicemail");
     private static final Set<String> PLACEHOLDERS = Set.of("MMS Sent", "MMS Received");
     private static final Pattern EXTENSION = Pattern.compile("\\.\\w{3,4}$");
-    private static final int MAX_WAITING_BYTES = 1 << 20;
+    private static final int MAX_WAITING_BYTES = 256 << 10;
     /** Takeout shortens a file's name to this many characters before its extension. */
     private static final int MAX_STEM = 50;
 
@@ -100,7 +100,7 @@ final class VoicePage {
             return new VoiceParty("", PhoneNumbers.digits(name));
         }
         Optional<String> number = isNamed
-                ? TakeoutSurvey.of(content).findNumber(file.group("party"), file.group("time"))
+                ? TakeoutSurvey.of(content, sink).findNumber(file.group("party"), file.group("time"))
                 : Optional.empty();
         number.ifPresent(_ ->
                 sink.assumed("Unanswered messages name no number; assumed the one that the contact used at the time."));
@@ -184,7 +184,7 @@ final class VoicePage {
         sink.count("attachments");
         String name = Content.alike(element.attr(element.hasAttr("src") ? "src" : "href"));
         String stem = EXTENSION.matcher(name).replaceFirst("");
-        TakeoutSurvey survey = TakeoutSurvey.of(content);
+        TakeoutSurvey survey = TakeoutSurvey.of(content, sink);
         Optional<String> file = survey.findFile(stem)
                 .or(() -> survey.findFile(
                         EXTENSION.matcher(Content.alike(content.name())).replaceFirst("")));

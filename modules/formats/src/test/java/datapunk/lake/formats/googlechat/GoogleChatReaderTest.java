@@ -9,6 +9,7 @@ import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.SampleFiles;
 import datapunk.lake.formats.TestArchives;
 import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
 import java.time.Instant;
@@ -119,6 +120,19 @@ final class GoogleChatReaderTest {
             }
         }
         assertEquals(List.of(), wrong);
+    }
+
+    @Test
+    void theSurveyStopsAtItsMemoryLimitAndSaysSo() {
+        List<Object> files = new ArrayList<>(List.of(takeout("")));
+        for (int i = 0; i < 35; i++) {
+            files.addAll(List.of(
+                    i + "/group_info.json", "{\"members\":[" + SAM + "],\"name\":\"" + "a".repeat(1_000_000) + "\"}"));
+        }
+        CollectingSink sink =
+                RecordingVisitor.of(TestArchives.zip(files.toArray())).all();
+        assertEquals(4, sink.items(ObservationKind.CHAT).size());
+        assertTrue(sink.assumptions.toString().contains("too many chat files"));
     }
 
     @Test
