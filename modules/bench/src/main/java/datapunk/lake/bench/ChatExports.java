@@ -21,7 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes exports of 200 conversations that run side by side for five years. WhatsApp has two fifths of the messages, half
+ * Writes exports of 200 conversations that run side by side. WhatsApp has two fifths of the messages, half
  * of them in one chat; Messenger, SMS and Telegram have a fifth each. Every call writes the same bytes.
  */
 public final class ChatExports {
@@ -46,15 +46,19 @@ public final class ChatExports {
 
     private final Path folder;
     private final int fifth;
+    private final LocalDate firstDay;
+    private final int days;
 
-    private ChatExports(Path folder, int messages) {
+    private ChatExports(Path folder, int messages, LocalDate firstDay, int days) {
         this.folder = folder;
+        this.firstDay = firstDay;
+        this.days = days;
         this.fifth = messages / 5;
     }
 
-    /** Writes this many messages into a folder, and returns the files. */
-    public static List<Path> write(Path folder, int messages) throws IOException {
-        var exports = new ChatExports(Files.createDirectories(folder), messages);
+    /** Writes this many messages of a period into a folder, and returns the files. */
+    public static List<Path> write(Path folder, int messages, LocalDate firstDay, int days) throws IOException {
+        var exports = new ChatExports(Files.createDirectories(folder), messages, firstDay, days);
         exports.writeWhatsApp(0, messages - 4 * exports.fifth);
         for (int chat = 1; chat < 20; chat++) {
             exports.writeWhatsApp(chat, exports.share(chat - 1, 19));
@@ -74,15 +78,15 @@ public final class ChatExports {
     }
 
     /** Messages come in bursts, 20 seconds apart. */
-    private static List<Message> generate(int chat, int count) {
+    private List<Message> generate(int chat, int count) {
         var words = new TextGenerator(chat);
-        long start = FIRST_DAY.toEpochDay() * Fix.DAY;
+        long start = firstDay.toEpochDay() * Fix.DAY;
         List<Message> messages = new ArrayList<>(count);
         long time = 0;
         for (int number = 0; number < count; number++) {
             boolean isNewBurst = number == 0 || words.number(LONGEST_BURST) == 0;
             time = Math.max(
-                    time + 20_000, isNewBurst ? start + DAYS * Fix.DAY / count * number + words.number(3_600_000) : 0);
+                    time + 20_000, isNewBurst ? start + days * Fix.DAY / count * number + words.number(3_600_000) : 0);
             var text = new StringBuilder();
             words.words(words.length(1, 25), text);
             messages.add(new Message(number, time, words.number(2) == 0, text.toString()));

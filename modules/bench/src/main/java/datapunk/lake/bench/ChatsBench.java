@@ -37,7 +37,8 @@ final class ChatsBench extends ImportBench {
         check("--messages", messages, 1_000, 20_000_000);
         check("--embedding-seconds", embeddingSeconds, 1, 1_000_000);
         say("writing " + messages + " messages");
-        List<Path> files = ChatExports.write(folder.resolve("exports"), messages);
+        List<Path> files =
+                ChatExports.write(folder.resolve("exports"), messages, ChatExports.FIRST_DAY, ChatExports.DAYS);
         ReferenceTable reference = ReferenceTable.ofItems(postgres);
         Path rows = folder.resolve("rows.bin");
         result.put("messages", messages);

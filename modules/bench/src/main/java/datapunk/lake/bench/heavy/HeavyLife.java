@@ -5,6 +5,7 @@ import datapunk.lake.bench.PlayExports;
 import datapunk.lake.bench.large.MailArchive;
 import datapunk.lake.bench.media.PhotoLibrary;
 import datapunk.lake.bench.search.SampleMailbox;
+import datapunk.lake.model.Fix;
 import datapunk.lake.sample.SampleTakeout;
 import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.phone.SamplingIntervals;
@@ -58,7 +59,8 @@ public record HeavyLife(double share) {
 
     /** Writes all exports into a folder, and returns their files. */
     List<Path> write(Path folder) throws IOException {
-        List<Path> files = new ArrayList<>(ChatExports.write(folder.resolve("chats"), scale(500_000)));
+        List<Path> files =
+                new ArrayList<>(ChatExports.write(folder.resolve("chats"), scale(500_000), firstDay(), days()));
         Path takeout = folder.resolve("takeout.zip");
         SampleTakeout.writeSince(takeout, firstDay(), INTERVALS);
         Path plays = folder.resolve("Streaming_History_Audio_0.json");
@@ -68,6 +70,7 @@ public record HeavyLife(double share) {
         PhotoLibrary.write(photos, scale(50_000), firstDay(), days());
         files.addAll(List.of(takeout, plays, scrobbles, photos, writeDocuments(folder.resolve("documents.zip"))));
         files.addAll(writeEmails(folder));
+        files.add(writeSingleMessages(folder.resolve("codes.xml")));
         files.add(Files.writeString(folder.resolve("contact.vcf"), CONTACT));
         return files;
     }
@@ -88,6 +91,22 @@ public record HeavyLife(double share) {
                 new SampleMailbox(1, longEmails, start, early, 700, 900).write(folder.resolve("long")),
                 new SampleMailbox(2, emails - longEmails, start.plus(early), period.minus(early))
                         .write(folder.resolve("short")));
+    }
+
+    /** Each of these text messages comes from another number, and is therefore a conversation of its own. */
+    private Path writeSingleMessages(Path file) throws IOException {
+        int messages = scale(20_000);
+        long start = firstDay().toEpochDay() * Fix.DAY;
+        try (var out = Files.newBufferedWriter(file)) {
+            out.write("<?xml version='1.0' encoding='UTF-8' standalone='yes' ?>\n<smses count=\"" + messages + "\">\n");
+            for (int i = 0; i < messages; i++) {
+                out.write("<sms protocol=\"0\" address=\"+3161" + (1_000_000 + i) + "\" date=\""
+                        + (start + days() * Fix.DAY / messages * i) + "\" type=\"1\" body=\"Your code is " + i
+                        + ".\" />\n");
+            }
+            out.write("</smses>\n");
+        }
+        return file;
     }
 
     private Path writeDocuments(Path file) throws IOException {
