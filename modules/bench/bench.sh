@@ -3,13 +3,13 @@
 
 want_servers
 case ${1:-} in
-  web | warming) want_browser ;;
+  web | warming | heavy) want_browser ;;
   media) have vipsthumbnail || want libvips-tools ;;
   sync) [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd ;;
   documents) have pdftotext || want poppler-utils ;;
 esac
 use_build_tools
-case ${1:-} in web | warming) sh "$home/webroot/build.sh" packages ;; esac
+case ${1:-} in web | warming | heavy) sh "$home/webroot/build.sh" packages ;; esac
 built || build
 package modules/bench
 traces=$home/modules/bench/target/traces/simulator.jar # contains public traces for eviction policies

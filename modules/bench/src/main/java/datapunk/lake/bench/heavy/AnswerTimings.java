@@ -106,7 +106,7 @@ public record AnswerTimings(LakeProcess lake) {
         return "/api/search?zone=Europe/Amsterdam&q=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static double findPercentile(List<Double> millis, int percent) {
+    static double findPercentile(List<Double> millis, int percent) {
         double value = millis.stream().sorted().toList().get(Math.ceilDiv(percent * millis.size(), 100) - 1);
         return Math.round(10 * value) / 10.0;
     }

@@ -206,7 +206,7 @@ final class CallFixtures {
         return streamRows(lake.process().json(path, lake.process().key())).toList();
     }
 
-    private static Stream<JsonObject> streamRows(JsonObject parent) {
+    static Stream<JsonObject> streamRows(JsonObject parent) {
         return parent.stream()
                 .flatMap(field -> field.getValue() instanceof JsonArray rows ? rows.stream() : Stream.empty())
                 .filter(JsonObject.class::isInstance)

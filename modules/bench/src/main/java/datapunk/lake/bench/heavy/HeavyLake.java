@@ -39,14 +39,27 @@ public final class HeavyLake implements AutoCloseable {
                 : Optional.empty();
     }
 
+    /** Seconds from the start of an import until its end, and until everything is derived from it. */
+    public record ImportTimes(double imported, double derived) {}
+
     /** Imports a life, and waits for everything that is derived from it. */
-    public void fill(HeavyLife life) throws IOException, InterruptedException {
-        JsonObject report = process.awaitEnd(process.importFiles(life.write(folder.resolve("exports"))));
+    public ImportTimes fill(HeavyLife life) throws IOException, InterruptedException {
+        List<Path> files = life.write(folder.resolve("exports"));
+        long start = System.nanoTime();
+        JsonObject report = process.awaitEnd(process.importFiles(files));
+        double imported = (System.nanoTime() - start) / 1e9;
         if (!"done".equals(report.getString("status"))) {
             throw new IOException("The import failed: " + report.encode());
         }
         Files.writeString(folder.resolve("share.txt"), Double.toString(life.share()));
         awaitDerived();
+        return new ImportTimes(imported, (System.nanoTime() - start) / 1e9);
+    }
+
+    /** Returns the process ID of the lake's own PostgreSQL. */
+    long findPostgres() throws IOException {
+        return Long.parseLong(Files.readAllLines(folder.resolve("data/postgres/postgres/data/postmaster.pid"))
+                .getFirst());
     }
 
     /** Waits until the timeline and all indexes are up to date. */

@@ -106,7 +106,7 @@ public final class WebBench implements Callable<Integer> {
     }
 
     /** Runs the script that drives the browser; its last words are the values. */
-    static JsonObject inBrowser(String script, String... arguments) throws IOException, InterruptedException {
+    public static JsonObject inBrowser(String script, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 "node",
                 Path.of(System.getProperty("lake.webroot"), "measure", script).toString()));
