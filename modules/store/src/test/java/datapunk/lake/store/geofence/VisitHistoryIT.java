@@ -14,6 +14,7 @@ import datapunk.lake.bus.store.geofence.GeofenceVisits;
 import datapunk.lake.bus.store.geofence.GeofenceVisits.Visit;
 import datapunk.lake.store.query.KnownLake;
 import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.query.RowsRead;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import java.sql.SQLException;
 import java.util.List;
@@ -108,17 +109,7 @@ class VisitHistoryIT {
     }
 
     private static long countRowsFor(Period period) {
-        return read(snapshot -> {
-            long before = countRowsRead(snapshot);
-            listVisits(snapshot, period);
-            return countRowsRead(snapshot) - before;
-        });
-    }
-
-    private static long countRowsRead(LakeSnapshot snapshot) {
-        String sql = "select sum(seq_tup_read + idx_tup_fetch)::bigint, $1::int from pg_stat_xact_user_tables"
-                + " where relname in ('stay', 'move')";
-        return snapshot.beginText(sql).get().iterator().next().getLong(0);
+        return read(snapshot -> RowsRead.count(snapshot, () -> listVisits(snapshot, period), "stay", "move"));
     }
 
     @Test
