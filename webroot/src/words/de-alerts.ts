@@ -2,7 +2,7 @@ import { bytes, count, dateTime, percentText, plural } from './format'
 import type { alerts as english } from './en-alerts'
 
 const FOLDERS = { data: 'Datenordners', database: 'Datenbankordners', backup: 'Sicherungsordners', archive: 'Archivordners' }
-const CONSUMERS: Record<string, string> = { map: 'Die Karte ist', timeline: 'Die Zeitleiste ist', rollups: 'Die Diagramme sind', photos: 'Die Galerie ist' }
+const CONSUMERS: Record<string, string> = { map: 'Die Karte ist', timeline: 'Die Zeitleiste ist', rollups: 'Die Diagramme sind', photos: 'Die Galerie ist', chats: 'Der Chat-Index ist' }
 
 const validity = (hours: number) => (hours < 48 ? `weniger als ${plural(hours + 1, 'Stunde', 'Stunden')}` : `noch ${count(Math.floor(hours / 24))} Tage`)
 

@@ -31,7 +31,7 @@ interface RuleWords {
   advice: string
 }
 
-const CONSUMERS: Record<string, string> = { map: 'The map is', timeline: 'The timeline is', rollups: 'The charts are', photos: 'The gallery is' }
+const CONSUMERS: Record<string, string> = { map: 'The map is', timeline: 'The timeline is', rollups: 'The charts are', photos: 'The gallery is', chats: 'The chat index is' }
 
 const validity = (hours: number) => (hours < 48 ? `less than ${plural(hours + 1, 'hour')}` : `${count(Math.floor(hours / 24))} more days`)
 

@@ -43,13 +43,13 @@ record ChatMessage(
     }
 
     List<Attachment> attachments() {
-        return list("attachments", JsonObject.class).stream()
+        return list(attributes, "attachments", JsonObject.class).stream()
                 .map(Attachment::of)
                 .toList();
     }
 
     /** The elements of an attribute that have a type. */
-    <T> List<T> list(String name, Class<T> type) {
+    static <T> List<T> list(JsonObject attributes, String name, Class<T> type) {
         return attributes.getValue(name) instanceof JsonArray values
                 ? values.stream().filter(type::isInstance).map(type::cast).toList()
                 : List.of();
@@ -77,7 +77,7 @@ record ChatMessage(
                 .put("seconds", seconds.orElse(null))
                 .put("status", text(attributes, "status"))
                 .put("forwardedFrom", text(attributes, "forwardedFrom"))
-                .put("reactions", new JsonArray(list("reactions", JsonObject.class)))
+                .put("reactions", new JsonArray(list(attributes, "reactions", JsonObject.class)))
                 .put(
                         "attachments",
                         new JsonArray(attachments().stream()

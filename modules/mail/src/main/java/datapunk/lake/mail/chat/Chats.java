@@ -55,13 +55,76 @@ public final class Chats {
         }
     }
 
+    /** A page of the conversations that match, their number, and the number of all by service. */
+    private record Listing(List<Heading> page, long total, Map<String, Long> services) {}
+
     /** A page of conversations, latest first. */
     public JsonObject list(ChatApi.ListConversations request) {
-        AddressBook contacts = people.readAddressBook(request.owner());
+        Owner owner = request.owner();
+        AddressBook contacts = people.readAddressBook(owner);
+        Listing listing = queries.list("services", row -> row.getJsonObject(0), owner.shard()).await().stream()
+                .findFirst()
+                .map(services -> listStored(request, contacts, services))
+                .orElseGet(() -> listFromMessages(request, contacts));
+        UUID[] ids = listing.page().stream().map(Heading::id).toArray(UUID[]::new);
+        var services = new JsonArray();
+        new TreeMap<>(listing.services())
+                .forEach((service, count) -> services.add(JsonObject.of("service", service, "conversations", count)));
+        return new JsonObject()
+                .put(
+                        "conversations",
+                        new JsonArray(readConversations(owner, ids, ids).stream()
+                                .map(one -> one.json(contacts))
+                                .toList()))
+                .put("total", listing.total())
+                .put("services", services);
+    }
+
+    private Listing listStored(ChatApi.ListConversations request, AddressBook contacts, JsonObject counts) {
+        Map<String, Long> services =
+                counts.fieldNames().stream().collect(Collectors.toMap(name -> name, counts::getLong));
         ChatApi.Filter filter = request.filter();
-        List<Conversation> all = conversations(request.owner(), LOWEST, HIGHEST);
+        if (!filter.query().isEmpty() || filter.person().isPresent()) {
+            return search(request, contacts, readHeadings(request, 0, Integer.MAX_VALUE), services);
+        }
+        long total = filter.service()
+                .map(service -> services.getOrDefault(service, 0L))
+                .orElseGet(() ->
+                        services.values().stream().mapToLong(Long::longValue).sum());
+        return new Listing(
+                readHeadings(request, request.offset(), Math.clamp(total - request.offset(), 0, request.limit())),
+                total,
+                services);
+    }
+
+    private List<Heading> readHeadings(ChatApi.ListConversations request, int offset, int limit) {
+        return queries.list(
+                        "listed",
+                        Heading::of,
+                        request.owner().shard(),
+                        request.filter().service().orElse(null),
+                        offset,
+                        limit)
+                .await();
+    }
+
+    /** Reads the last message of every conversation, because the stored list is behind. */
+    private Listing listFromMessages(ChatApi.ListConversations request, AddressBook contacts) {
+        List<Heading> all = readConversations(request.owner(), new UUID[] {LOWEST}, new UUID[] {HIGHEST}).stream()
+                .map(Conversation::heading)
+                .toList();
+        return search(
+                request,
+                contacts,
+                all,
+                all.stream().collect(Collectors.groupingBy(Heading::service, Collectors.counting())));
+    }
+
+    private Listing search(
+            ChatApi.ListConversations request, AddressBook contacts, List<Heading> all, Map<String, Long> services) {
+        ChatApi.Filter filter = request.filter();
         Predicate<String> hasWords = People.containsWords(filter.query());
-        List<Conversation> found = all.stream()
+        List<Heading> found = all.stream()
                 .filter(one -> filter.service().map(one.service()::equals).orElse(true))
                 .filter(one -> filter.query().isEmpty() || hasWords.test(one.searchText(contacts)))
                 .filter(filter.person()
@@ -71,28 +134,13 @@ public final class Chats {
                                 matchAliases(request.owner(), aliases);
                         })
                         .orElse(_ -> true))
-                .sorted(Comparator.comparingLong(
-                                (Conversation one) -> one.last().id().time())
-                        .reversed())
                 .toList();
-        var services = new JsonArray();
-        all.stream()
-                .collect(Collectors.groupingBy(Conversation::service, TreeMap::new, Collectors.counting()))
-                .forEach((service, count) -> services.add(JsonObject.of("service", service, "conversations", count)));
-        return new JsonObject()
-                .put(
-                        "conversations",
-                        new JsonArray(found.stream()
-                                .skip(request.offset())
-                                .limit(request.limit())
-                                .map(one -> one.json(contacts))
-                                .toList()))
-                .put("total", found.size())
-                .put("services", services);
+        return new Listing(
+                found.stream().skip(request.offset()).limit(request.limit()).toList(), found.size(), services);
     }
 
     /** The conversations that are with one of some addresses, or in which one of them has written. */
-    private Predicate<Conversation> involving(Owner owner, Predicate<String> addresses) {
+    private Predicate<Heading> involving(Owner owner, Predicate<String> addresses) {
         Set<UUID> written = queries.list("senders", row -> row, owner.shard()).await().stream()
                 .filter(row -> addresses.test(row.getString(0)))
                 .map(row -> row.getUUID(1))
@@ -101,7 +149,7 @@ public final class Chats {
     }
 
     /** The same for aliases. A name counts only in its own service, and only where a message has no address. */
-    private Predicate<Conversation> matchAliases(Owner owner, List<PersonId> aliases) {
+    private Predicate<Heading> matchAliases(Owner owner, List<PersonId> aliases) {
         Set<String> ids = aliases.stream().map(PersonId::text).collect(Collectors.toSet());
         String[] names = aliases.stream()
                 .filter(alias -> alias.type() == PersonId.Type.NAME)
@@ -257,11 +305,16 @@ public final class Chats {
     }
 
     private Conversation conversation(Owner owner, UUID id) {
-        return conversations(owner, id, id).stream().findFirst().orElseThrow(UNKNOWN_CONVERSATION::exception);
+        UUID[] ids = {id};
+        return readConversations(owner, ids, ids).stream().findFirst().orElseThrow(UNKNOWN_CONVERSATION::exception);
     }
 
-    private List<Conversation> conversations(Owner owner, UUID from, UUID to) {
-        return queries.list("conversations", Conversation::of, owner.shard(), from, to)
-                .await();
+    /** Reads the conversations in some ranges of IDs, latest first. */
+    private List<Conversation> readConversations(Owner owner, UUID[] from, UUID[] to) {
+        return queries.list("conversations", Conversation::of, owner.shard(), from, to).await().stream()
+                .sorted(Comparator.comparingLong(
+                                (Conversation one) -> one.last().id().time())
+                        .reversed())
+                .toList();
     }
 }

@@ -1,22 +1,25 @@
--- The conversations with IDs from $2 to $3, each with its last message. The index is read once for each conversation.
+-- The conversations in some ranges of IDs ($2 to $3), each with its last message.
+-- The index is read once for each conversation.
 with recursive streams as (
     select id::int, kind, feed from stream where shard_key = $1 and kind in ('chat', 'call')
 ), ends as (
-    select s.id as stream, e.parent, e.t
+    select s.id as stream, e.parent, e.t, r.low
     from streams s
+    cross join unnest($2::uuid[], $3::uuid[]) r(low, high)
     cross join lateral (
         select parent, t from current_item
-        where shard_key::bigint = $1::int and stream = s.id and parent between $2::uuid and $3::uuid
+        where shard_key::bigint = $1::int and stream = s.id and parent between r.low and r.high
         order by parent desc, t desc
         limit 1) e
     union all
-    select p.stream, e.parent, e.t
+    select p.stream, e.parent, e.t, p.low
     from ends p
     cross join lateral (
         select parent, t from current_item
-        where shard_key::bigint = $1::int and stream = p.stream and parent >= $2 and parent < p.parent
+        where shard_key::bigint = $1::int and stream = p.stream and parent >= p.low and parent < p.parent
         order by parent desc, t desc
         limit 1) e
+    where p.parent > p.low
 )
 select distinct on (e.parent)
        mail_millis(i.t), i.id, s.kind, left(i.body, 1000), i.attributes, st_x(st_centroid(i.geom)),

@@ -88,7 +88,8 @@ public final class Schema {
             "V073_display_names",
             "V074_connections",
             "V075_imessage",
-            "V076_imported_trips");
+            "V076_imported_trips",
+            "V077_conversation_counts");
 
     private Schema() {}
 

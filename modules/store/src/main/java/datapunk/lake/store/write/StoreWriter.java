@@ -34,6 +34,7 @@ import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.consumer.ChatConsumer;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
@@ -85,7 +86,7 @@ public final class StoreWriter implements AutoCloseable {
         this.consumers = new Consumers(
                 writeConnections,
                 this::log,
-                List.of(new MapConsumer(writeConnections), new RollupConsumer(), timeline, photos));
+                List.of(new MapConsumer(writeConnections), new RollupConsumer(), new ChatConsumer(), timeline, photos));
         this.hint = hint;
         this.places = places;
     }
@@ -334,7 +335,7 @@ public final class StoreWriter implements AutoCloseable {
         if (!statements.returnsRow("names_left", shard)) {
             return Optional.empty();
         }
-        statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard, shard, shard);
+        statements.update("names_forget", shard);
         long generation = statements.queryLong("generation_next", shard);
         return Optional.of(TransactionChange.logChange(statements, Change.emptied(owner, generation), hint));
     }

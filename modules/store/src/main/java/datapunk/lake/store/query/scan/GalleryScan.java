@@ -88,7 +88,7 @@ public final class GalleryScan {
 
     /** Each day with its number of photos, newest first; the last may be {@link Change#TIMELESS}. */
     public List<Row> days() {
-        return rows(statement("gallery_days"));
+        return rows(statement(filter.equals(PhotoFilter.all(filter.zone())) ? "gallery_all_days" : "gallery_days"));
     }
 
     /** Each day in the viewer's zone with its number of photos, videos and sound files. */
