@@ -38,6 +38,14 @@ public final class WallClock {
         return previous > earlier + (later - earlier) / 2 ? later : earlier;
     }
 
+    /** Finds the next local midnight or change of the clock after a time, whichever comes first, in UTC milliseconds. */
+    public static long findNextDateOrOffset(long time, ZoneId zone) {
+        ZonedDateTime local = Instant.ofEpochMilli(time).atZone(zone);
+        long midnight = local.toLocalDate().plusDays(1).atStartOfDay().toEpochSecond(local.getOffset());
+        var change = zone.getRules().nextTransition(local.toInstant());
+        return 1000 * (change == null ? midnight : Math.min(midnight, change.toEpochSecond()));
+    }
+
     private static ZonedDateTime in(long wallClock, ZoneId zone) {
         return LocalDateTime.ofInstant(Instant.ofEpochMilli(wallClock), ZoneOffset.UTC)
                 .atZone(zone);

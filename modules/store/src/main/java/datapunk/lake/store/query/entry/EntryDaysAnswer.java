@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.gallery.PhotoFilter;
+import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
@@ -34,18 +35,11 @@ public final class EntryDaysAnswer {
     public static Answer of(LakeSnapshot snapshot, EntryQuestions.EntryDays question) {
         ZoneId zone = ZoneId.of(question.zone());
         NavigableMap<LocalDate, Long> days = new TreeMap<>();
-        if (zone.normalized().equals(ZoneOffset.UTC)) {
-            for (Row row : snapshot.rows("entry_days", (Object) OTHERS)) {
-                days.put(LocalDate.ofEpochDay(row.getInteger(0)), row.getLong(1));
-            }
-        } else {
-            for (Row row : snapshot.rows("entry_quarters", (Object) OTHERS)) {
-                Instant start = Instant.ofEpochSecond(row.getLong(0));
-                days.merge(
-                        LocalDate.ofInstant(start, row.getBoolean(1) ? ZoneOffset.UTC : zone),
-                        row.getLong(2),
-                        Long::sum);
-            }
+        for (Row row : snapshot.rows("entry_days", (Object) OTHERS)) {
+            days.put(LocalDate.ofEpochDay(row.getInteger(0)), row.getLong(1));
+        }
+        if (!zone.normalized().equals(ZoneOffset.UTC)) {
+            moveToLocalDays(snapshot, days, zone);
         }
         for (Row row : snapshot.rows("entry_background_quarters")) {
             days.merge(LocalDate.ofInstant(Instant.ofEpochSecond(row.getLong(0)), zone), -row.getLong(1), Long::sum);
@@ -77,6 +71,41 @@ public final class EntryDaysAnswer {
             }
             out.writeEndArray();
         });
+    }
+
+    /** Corrects the counts of UTC days by the items that have another date in a zone. */
+    private static void moveToLocalDays(LakeSnapshot snapshot, Map<LocalDate, Long> days, ZoneId zone) {
+        List<Period> parts = days.keySet().stream()
+                .flatMap(day -> listPartsWithOtherDate(day, zone).stream())
+                .toList();
+        Long[] starts = parts.stream().map(part -> part.from() / 1000).toArray(Long[]::new);
+        Long[] ends = parts.stream().map(part -> part.to() / 1000).toArray(Long[]::new);
+        for (Row row : snapshot.rows("entry_day_parts", OTHERS, starts, ends)) {
+            move(days, Instant.ofEpochSecond(row.getLong(0)), row.getLong(1), zone);
+        }
+        for (Row row : snapshot.rows("entry_changeable_starts", (Object) OTHERS)) {
+            move(days, Instant.ofEpochSecond(row.getLong(0)), 1, zone);
+        }
+    }
+
+    private static void move(Map<LocalDate, Long> days, Instant time, long count, ZoneId zone) {
+        days.merge(LocalDate.ofInstant(time, ZoneOffset.UTC), -count, Long::sum);
+        days.merge(LocalDate.ofInstant(time, zone), count, Long::sum);
+    }
+
+    /** Splits a UTC day at local midnight and at changes of the clock, so that each part has one local date. */
+    private static List<Period> listPartsWithOtherDate(LocalDate day, ZoneId zone) {
+        List<Period> parts = new ArrayList<>();
+        long from = day.toEpochDay() * Fix.DAY;
+        long end = from + Fix.DAY;
+        while (from < end) {
+            long to = Math.min(end, WallClock.findNextDateOrOffset(from, zone));
+            if (!LocalDate.ofInstant(Instant.ofEpochMilli(from), zone).equals(day)) {
+                parts.add(new Period(from, to));
+            }
+            from = to;
+        }
+        return parts;
     }
 
     /** Adjoining periods of about a page of items each, which cover all photos with a day to spare at both ends. */
