@@ -9,18 +9,23 @@ import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.AnswersApi.Reason;
 import datapunk.lake.bus.search.BrowseApi;
+import datapunk.lake.bus.search.BrowseApi.IndexedAnswer;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.answer.AnswerEngine;
 import datapunk.lake.search.answer.QuestionSuggester;
+import datapunk.lake.search.browse.PlayRanking;
 import datapunk.lake.search.browse.TopicBrowser;
 import datapunk.lake.search.question.QuestionParser;
 import datapunk.lake.search.subject.CallerData;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,6 +61,11 @@ final class AnswerVerticle extends VerticleBase {
                         request.asker(),
                         data -> new AnswerEngine(data).answer(request.query(), request.offset(), request.limit())));
         bus.answer(AnswersApi.INTERPRET, this::interpret);
+        bus.answer(
+                BrowseApi.RANK_PLAYS,
+                question -> submit(
+                        new Asker(question.owner(), Set.of(KindGroup.values()), ZoneId.of(question.zone()), 0),
+                        data -> new IndexedAnswer(new PlayRanking(data, question).answer())));
         bus.answer(BrowseApi.TOPICS, request -> submit(request.asker(), data -> new TopicBrowser(data).listTopics()));
         bus.answer(
                 BrowseApi.SUMMARISE,

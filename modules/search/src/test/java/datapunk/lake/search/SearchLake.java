@@ -88,6 +88,10 @@ final class SearchLake implements AutoCloseable {
         return bus.ask(call, request).await();
     }
 
+    void addCallListener(Bus.CallListener listener) {
+        bus.addCallListener(listener);
+    }
+
     Owner newAccount() {
         String name = UUID.randomUUID().toString();
         return ask(

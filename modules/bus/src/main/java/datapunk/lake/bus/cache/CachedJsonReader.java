@@ -34,9 +34,14 @@ public final class CachedJsonReader {
 
     /** Returns the whole result, whatever the caller may read. */
     public JsonObject read(Question question) {
+        return read(question, generation);
+    }
+
+    /** Returns a result that is also no older than another generation. */
+    public JsonObject read(Question question, long since) {
         parsed.close();
         parsed = request.openChild();
-        try (UnreadBody body = load(question)) {
+        try (UnreadBody body = load(new AskSince(question, Math.max(generation, since)))) {
             bus.results().run(question.owner(), parsed, memory -> {
                 memory.add(PARSED_SIZE * body.size());
                 return body;
@@ -52,11 +57,9 @@ public final class CachedJsonReader {
         request.requireOpen();
     }
 
-    private UnreadBody load(Question question) {
+    private UnreadBody load(AskSince question) {
         RequestScope scope = request.openChild();
-        Answer answer = bus.ask(CacheApi.ANSWER, new AskSince(question, generation), scope)
-                .await()
-                .answer();
+        Answer answer = bus.ask(CacheApi.ANSWER, question, scope).await().answer();
         return bus.results().hold(answer.body(), scope);
     }
 }

@@ -3,6 +3,8 @@ package datapunk.lake.bus.search;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.store.EntryQuestions.Listening;
 import datapunk.lake.bus.store.Period;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +24,13 @@ public final class BrowseApi {
     /** Returns one page of those records, the latest first; fault {@code search-invalid} for a wrong cursor. */
     public static final Call<ListRecords, TopicRecords> LIST = new Call<>("search.topic.list", DEADLINE);
 
+    /** Returns the store's answer to the same question, only faster. The rights to it must have been checked. */
+    public static final Call<Listening, IndexedAnswer> RANK_PLAYS = new Call<>("search.plays.rank", DEADLINE);
+
     private BrowseApi() {}
+
+    /** An answer, or none if the store has to give it, as when the index is behind. */
+    public record IndexedAnswer(Optional<Answer> answer) implements BusMessage {}
 
     /** The kinds of data that share one page. */
     public enum Topic {

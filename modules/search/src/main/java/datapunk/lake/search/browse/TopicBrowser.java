@@ -10,22 +10,17 @@ import datapunk.lake.bus.search.BrowseApi.TopicSummary;
 import datapunk.lake.bus.search.BrowseApi.Topics;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
-import datapunk.lake.search.browse.ActivityScan.Activity;
 import datapunk.lake.search.index.IndexedActivity;
 import datapunk.lake.search.index.Services;
 import datapunk.lake.search.subject.CallerData;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -71,24 +66,31 @@ public final class TopicBrowser {
     /** Counts a selection. */
     public TopicSummary summarise(Selection selection) throws IOException {
         Optional<String> service = selection.service().map(Services::toCode);
-        Map<LocalDate, Integer> days = new HashMap<>();
-        Map<String, Integer> services = new TreeMap<>();
+        var days = new DayCounts(data.asker().zone());
+        Map<String, int[]> counts = new HashMap<>();
         var total = new AtomicInteger();
         var top = new TopLists();
         var scan = new ActivityScan(data, selection, same -> {
-            Set<String> own = listServices(same);
-            own.forEach(name -> services.merge(name, 1, Integer::sum));
-            if (service.map(own::contains).orElse(true)) {
+            if (isSkipped(selection, same.getFirst())) {
+                return;
+            }
+            for (int i = 0; i < same.size(); i++) {
+                String own = same.get(i).facts.origin().service();
+                if (indexOfService(same, own) == i) {
+                    counts.computeIfAbsent(own, _ -> new int[1])[0]++;
+                }
+            }
+            if (service.isEmpty() || indexOfService(same, service.get()) >= 0) {
                 total.incrementAndGet();
                 top.add(same.getFirst());
-                findDay(same.getFirst()).ifPresent(day -> days.merge(day, 1, Integer::sum));
+                days.add(same.getFirst().start());
             }
         });
         scan.run(Long.MAX_VALUE, () -> false);
-        Map<String, Integer> dates = new TreeMap<>();
-        days.forEach((day, count) -> dates.put(day.toString(), count));
+        Map<String, Integer> services = new TreeMap<>();
+        counts.forEach((name, count) -> services.put(name, count[0]));
         List<TopRow> rows = top.loadRows(data.openIndex().snapshot());
-        return new TopicSummary(total.get(), dates, services, rows, top.listOmitted(), isIndexing());
+        return new TopicSummary(total.get(), days.toDates(), services, rows, top.listOmitted(), isIndexing());
     }
 
     /** Lists a page of a selection. */
@@ -98,10 +100,11 @@ public final class TopicBrowser {
         var latest = new TreeMap<Position, Integer>(ORDER.reversed());
         var scan = new ActivityScan(data, request.selection(), same -> {
             Activity record = same.getFirst();
-            var position = new Position(record.time(), record.version());
+            var position = new Position(record.start(), record.version);
             if (ORDER.compare(position, after) < 0
-                    && service.map(listServices(same)::contains).orElse(true)) {
-                latest.put(position, record.doc());
+                    && !isSkipped(request.selection(), record)
+                    && (service.isEmpty() || indexOfService(same, service.get()) >= 0)) {
+                latest.put(position, record.doc);
             }
             if (latest.size() > request.limit() + 1) {
                 latest.pollLastEntry();
@@ -117,17 +120,17 @@ public final class TopicBrowser {
                 data.openIndex().loadHits(List.copyOf(latest.values()), data.asker()), next, isIndexing());
     }
 
-    private Optional<LocalDate> findDay(Activity record) {
-        return record.time() == FeedItem.NO_TIME
-                ? Optional.empty()
-                : Optional.of(LocalDate.ofInstant(
-                        Instant.ofEpochMilli(record.time()), data.asker().zone()));
+    private static boolean isSkipped(Selection selection, Activity record) {
+        return selection.topic() == Topic.MUSIC && record.start() != FeedItem.NO_TIME && record.isSkipped();
     }
 
-    private static Set<String> listServices(List<Activity> same) {
-        Set<String> services = HashSet.newHashSet(same.size());
-        same.forEach(record -> services.add(record.facts().origin().service()));
-        return services;
+    private static int indexOfService(List<Activity> same, String service) {
+        for (int i = 0; i < same.size(); i++) {
+            if (same.get(i).facts.origin().service().equals(service)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     private boolean isIndexing() throws IOException {

@@ -61,6 +61,8 @@ public final class Columns {
     private @Nullable SortedSetDocValues participants;
     private int doc = -1;
     private int docFlags;
+    private int originNumber;
+    private @Nullable Origin origin;
 
     /** The values of a segment, positioned before its first document. */
     public Columns(LeafReader segment) throws IOException {
@@ -164,14 +166,24 @@ public final class Columns {
         return IndexedPlay.decode(plays.binaryValue());
     }
 
+    /** See {@link IndexedPlay#mayBeCopy}. */
+    public boolean mayBeCopy() throws IOException {
+        plays.advanceExact(doc);
+        return IndexedPlay.decodeMayBeCopy(plays.binaryValue());
+    }
+
     /** Reads the facts of a document that {@link IndexedActivity#match} finds. */
     public IndexedActivity readActivity() throws IOException {
         origins.advanceExact(doc);
         hashes.advanceExact(doc);
-        Origin origin = knownOrigins.get(origins.ordValue());
-        if (origin == null) {
-            origin = Origin.decode(origins.lookupOrd(origins.ordValue()));
-            knownOrigins.put(origins.ordValue(), origin);
+        int number = origins.ordValue();
+        if (origin == null || number != originNumber) {
+            originNumber = number;
+            origin = knownOrigins.get(number);
+            if (origin == null) {
+                origin = Origin.decode(origins.lookupOrd(number));
+                knownOrigins.put(number, origin);
+            }
         }
         return IndexedActivity.decode(origin, hashes.binaryValue());
     }

@@ -8,8 +8,10 @@ import datapunk.lake.model.kind.Medium;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import datapunk.lake.timeline.entry.Play;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * What the index has of a record that belongs to a {@link Topic}. Titles and addresses are only there as hashes.
  *
  * @param likeness a hash of the title or address by which the records of several sources are merged; 0 if there is none
- * @param names the IDs of its {@link RankedName}s
+ * @param firstName the ID of its first {@link RankedName}, or 0
+ * @param secondName the same for the second
  */
-public record IndexedActivity(Origin origin, long likeness, List<Long> names) {
+public record IndexedActivity(Origin origin, long likeness, long firstName, long secondName) {
     static final String ORIGIN = "origin";
     static final String HASHES = "hashes";
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** The facts that many records share. */
     public record Origin(
@@ -55,6 +59,11 @@ public record IndexedActivity(Origin origin, long likeness, List<Long> names) {
     /** Matches the records of a topic whose stored time is in a period. Those without one have the smallest time. */
     public static Query match(Topic topic, Period period) {
         return LongPoint.newRangeQuery(topic.name(), period.from(), period.to() - 1);
+    }
+
+    /** Whether it counts under the name with this ID. */
+    public boolean hasName(long id) {
+        return id != 0 && (id == firstName || id == secondName);
     }
 
     static void add(List<IndexableField> fields, FeedItem item, String service) {
@@ -82,13 +91,12 @@ public record IndexedActivity(Origin origin, long likeness, List<Long> names) {
     }
 
     static IndexedActivity decode(Origin origin, BytesRef value) {
-        ByteBuffer hashes = ByteBuffer.wrap(value.bytes, value.offset, value.length);
-        long likeness = hashes.getLong();
-        List<Long> names = new ArrayList<>(2);
-        while (hashes.hasRemaining()) {
-            names.add(hashes.getLong());
-        }
-        return new IndexedActivity(origin, likeness, names);
+        return new IndexedActivity(origin, readHash(value, 0), readHash(value, 1), readHash(value, 2));
+    }
+
+    private static long readHash(BytesRef hashes, int index) {
+        int at = index * Long.BYTES;
+        return at < hashes.length ? (long) LONGS.get(hashes.bytes, hashes.offset + at) : 0;
     }
 
     static long hash(String text) {

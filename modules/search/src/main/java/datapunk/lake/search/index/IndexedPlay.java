@@ -48,6 +48,15 @@ public record IndexedPlay(String source, Medium medium, boolean mayBeCopy, Strin
         fields.add(new BinaryDocValuesField(FIELD, new BytesRef(value)));
     }
 
+    /** Reads only {@link #mayBeCopy}, which is the third part. */
+    static boolean decodeMayBeCopy(BytesRef value) {
+        int at = value.offset;
+        for (int separators = 0; separators < 2; at++) {
+            separators += value.bytes[at] == 0 ? 1 : 0;
+        }
+        return value.bytes[at] != 0;
+    }
+
     static IndexedPlay decode(BytesRef value) {
         String[] parts = new String(value.bytes, value.offset, value.length, StandardCharsets.UTF_8).split("\0", 5);
         return new IndexedPlay(parts[0], Medium.of(parts[1]).orElseThrow(), !parts[2].isEmpty(), parts[3], parts[4]);
@@ -58,7 +67,8 @@ public record IndexedPlay(String source, Medium medium, boolean mayBeCopy, Strin
         return new Play(new Entry(id, source, ObservationKind.WATCH, start, start + length, title, ""), medium, artist);
     }
 
-    private static String shorten(String name) {
+    /** Returns a name as the top lists have it. */
+    public static String shorten(String name) {
         return name.substring(0, name.offsetByCodePoints(0, Math.min(MAX_NAME, name.codePointCount(0, name.length()))))
                 .strip();
     }

@@ -52,6 +52,11 @@ public final class CallerData implements Closeable {
         return reader.read(question);
     }
 
+    /** Returns the result of a query that is at least as new as the index. */
+    public JsonObject readForIndex(Question question) throws IOException {
+        return reader.read(question, openIndex().snapshot().head().generation());
+    }
+
     /** Returns the homes, trips and towns; an empty object without a timeline. */
     public JsonObject readOverview() {
         return Objects.requireNonNullElse(
@@ -60,9 +65,18 @@ public final class CallerData implements Closeable {
 
     /** Returns the indexed records that the asker may read. */
     public CallerRecords openIndex() throws IOException {
+        return open(true);
+    }
+
+    /** Returns the same without waiting for recent changes to be indexed. */
+    public CallerRecords openIndexWithoutWaiting() throws IOException {
+        return open(false);
+    }
+
+    private CallerRecords open(boolean waits) throws IOException {
         reader.requireOpen();
         if (records == null) {
-            snapshot = index.forSearch();
+            snapshot = waits ? index.forSearch() : index.forBackground();
             records = new CallerRecords(snapshot, asker.allowed(), asker.zone());
         }
         return records;

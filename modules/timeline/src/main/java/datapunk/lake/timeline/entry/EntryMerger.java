@@ -30,7 +30,7 @@ public final class EntryMerger {
     private static final List<String> RECORDINGS =
             List.of("fit", "tcx", "apple.health", "samsung.health", "google.fit", "strava");
 
-    static final Comparator<Entry> ORDER =
+    private static final Comparator<Entry> ORDER =
             Comparator.comparingLong(Entry::start).thenComparing(Entry::source).thenComparing(Entry::id);
 
     private final List<List<Entry>> things = new ArrayList<>();

@@ -3,14 +3,17 @@ package datapunk.lake.timeline.entry;
 import datapunk.lake.model.kind.Medium;
 import java.text.Normalizer;
 import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One source's record of a song, episode or film that was played.
  *
  * @param artist empty if it is not known
  */
-public record Play(Entry entry, Medium medium, String artist) {
+public record Play(Entry entry, Medium medium, String artist) implements PlayRecord {
     /** What YouTube appends to an artist to name the channel with their music. */
     private static final String TOPIC = " - Topic";
 
@@ -19,19 +22,44 @@ public record Play(Entry entry, Medium medium, String artist) {
             + "| [(\\[](?:(?:\\d{4} )?remaster|feat\\.|episode \\d|folge \\d)[^(\\[]*[)\\]])$");
 
     /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
-    private static final long MIN_MILLIS = 30_000;
+    static final long MIN_MILLIS = 30_000;
 
     /** The sources that have the length of every play, so that one without an end lasted 0 ms. */
-    private static final String WITH_LENGTHS = "spotify";
+    static final String WITH_LENGTHS = "spotify";
 
     public Play {
-        artist = artist.endsWith(TOPIC) ? artist.substring(0, artist.length() - TOPIC.length()) : artist;
+        artist = nameArtist(artist);
     }
 
-    /** Whether it was too short to count. */
-    public boolean isSkipped() {
-        return entry.length() < MIN_MILLIS
-                && (entry.length() > 0 || entry.source().startsWith(WITH_LENGTHS));
+    /** Returns the artist that a service's name stands for. */
+    public static String nameArtist(String name) {
+        return name.endsWith(TOPIC) ? name.substring(0, name.length() - TOPIC.length()) : name;
+    }
+
+    @Override
+    public long start() {
+        return entry.start();
+    }
+
+    @Override
+    public long end() {
+        return entry.end();
+    }
+
+    @Override
+    public String source() {
+        return entry.source();
+    }
+
+    @Override
+    public UUID id() {
+        return entry.id();
+    }
+
+    @Override
+    public @Nullable Object identifyTitle() {
+        String key = titleKey();
+        return key.isEmpty() ? null : Map.entry(medium.isAudio(), key);
     }
 
     /** The title in a form that is the same in all services. */

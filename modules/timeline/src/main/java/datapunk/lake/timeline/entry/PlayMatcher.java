@@ -1,15 +1,13 @@
 package datapunk.lake.timeline.entry;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the records of one play in several sources, such as Spotify's two exports and a scrobble. Two different
@@ -25,81 +23,94 @@ public final class PlayMatcher {
     /** The sources with the most exact times; others follow. */
     private static final List<String> PRECEDENCE = List.of("spotify", "spotify.account", "netflix");
 
-    private static final Comparator<Play> ORDER = Comparator.comparing(Play::entry, EntryMerger.ORDER);
-    private static final Comparator<Play> BEST_FIRST =
-            Comparator.comparingInt(PlayMatcher::rank).thenComparing(ORDER);
-
-    private record Title(boolean isAudio, String key) {}
-
     private PlayMatcher() {}
 
     /** The plays, each with all its records, the most exact first. */
-    public static List<List<Play>> match(Collection<Play> records) {
-        List<List<Play>> plays = new ArrayList<>();
-        Map<Title, Deque<List<Play>>> recent = new HashMap<>();
-        Entry previous = null;
-        for (Play record : records.stream().sorted(ORDER).toList()) {
-            if (record.entry().equals(previous)) {
+    public static <T extends PlayRecord> List<List<T>> match(Collection<T> records) {
+        List<T> sorted = new ArrayList<>(records);
+        sorted.sort(PlayMatcher::compare);
+        List<List<T>> plays = new ArrayList<>(sorted.size());
+        Map<Object, List<List<T>>> recent = new HashMap<>();
+        long allOver = Long.MIN_VALUE;
+        T previous = null;
+        for (T record : sorted) {
+            if (previous != null && isRepeated(previous, record)) {
                 continue;
             }
-            previous = record.entry();
-            var title = new Title(record.medium().isAudio(), record.titleKey());
-            Deque<List<Play>> candidates = recent.computeIfAbsent(title, _ -> new ArrayDeque<>(1));
-            candidates.removeIf(play -> isOver(play, record.entry().start()));
-            Optional<List<Play>> same = title.key().isEmpty() ? Optional.empty() : findSame(record, candidates);
-            if (same.isPresent()) {
-                same.get().add(record);
-            } else {
-                plays.add(new ArrayList<>(List.of(record)));
-                candidates.add(plays.getLast());
+            previous = record;
+            if (record.start() > allOver) {
+                recent = new HashMap<>();
             }
+            allOver = Math.max(allOver, record.end() + TOLERANCE);
+            Object title = record.identifyTitle();
+            List<List<T>> candidates =
+                    title == null ? new ArrayList<>(1) : recent.computeIfAbsent(title, _ -> new ArrayList<>(1));
+            List<T> play = findSame(record, candidates);
+            if (play == null) {
+                play = new ArrayList<>(2);
+                plays.add(play);
+                candidates.add(play);
+            }
+            play.add(record);
             if (candidates.size() > MAX_CANDIDATES) {
-                candidates.remove();
+                candidates.removeFirst();
             }
         }
-        plays.forEach(play -> play.sort(BEST_FIRST));
+        for (List<T> play : plays) {
+            if (play.size() > 1) {
+                play.sort((a, b) -> rank(a) - rank(b));
+            }
+        }
         return plays;
     }
 
-    private static boolean isOver(List<Play> play, long time) {
-        for (Play known : play) {
-            if (time - known.entry().end() <= TOLERANCE) {
+    private static int compare(PlayRecord a, PlayRecord b) {
+        if (a.start() != b.start()) {
+            return Long.compare(a.start(), b.start());
+        }
+        int order = a.source().compareTo(b.source());
+        return order != 0 ? order : a.id().compareTo(b.id());
+    }
+
+    private static boolean isRepeated(PlayRecord a, PlayRecord b) {
+        return a.end() == b.end() && compare(a, b) == 0 && Objects.equals(a.identifyTitle(), b.identifyTitle());
+    }
+
+    /** Drops the candidates that are over, and returns the first one that the record belongs to. */
+    private static <T extends PlayRecord> @Nullable List<T> findSame(T record, List<List<T>> candidates) {
+        for (int i = candidates.size() - 1; i >= 0; i--) {
+            if (isOver(candidates.get(i), record.start())) {
+                candidates.remove(i);
+            }
+        }
+        for (List<T> play : candidates) {
+            if (!hasSource(play, record.source()) && record.hasArtistOf(play.getFirst())) {
+                return play;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isOver(List<? extends PlayRecord> play, long time) {
+        for (PlayRecord known : play) {
+            if (time - known.end() <= TOLERANCE) {
                 return false;
             }
         }
         return true;
     }
 
-    private static Optional<List<Play>> findSame(Play record, Deque<List<Play>> candidates) {
-        for (List<Play> play : candidates) {
-            if (!hasSource(play, record.entry().source()) && haveSameArtist(record, play.getFirst())) {
-                return Optional.of(play);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean hasSource(List<Play> play, String source) {
-        for (Play known : play) {
-            if (known.entry().source().equals(source)) {
+    private static boolean hasSource(List<? extends PlayRecord> play, String source) {
+        for (PlayRecord known : play) {
+            if (known.source().equals(source)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Some services name only the first artist of a track, and others all. */
-    private static boolean haveSameArtist(Play a, Play b) {
-        if (a.artist().equals(b.artist())) {
-            return true;
-        }
-        String one = Play.fold(a.artist());
-        String other = Play.fold(b.artist());
-        return one.contains(other) || other.contains(one);
-    }
-
-    private static int rank(Play play) {
-        int at = PRECEDENCE.indexOf(play.entry().source());
+    private static int rank(PlayRecord play) {
+        int at = PRECEDENCE.indexOf(play.source());
         return at < 0 ? PRECEDENCE.size() : at;
     }
 }

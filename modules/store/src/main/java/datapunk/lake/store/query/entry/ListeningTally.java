@@ -2,16 +2,14 @@ package datapunk.lake.store.query.entry;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.ListeningResult;
+import datapunk.lake.bus.store.ListeningResult.Ranked;
 import datapunk.lake.model.kind.Medium;
 import datapunk.lake.timeline.entry.Play;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Counts plays by artist, track and show. */
 final class ListeningTally {
@@ -22,19 +20,11 @@ final class ListeningTally {
     /** Bytes of a row beside its texts. */
     private static final int ROW_BYTES = 200;
 
-    private static final Comparator<Count> MOST_FIRST = Comparator.<Count>comparingLong(count -> -count.plays)
-            .thenComparingLong(count -> -count.millis)
-            .thenComparing(count -> count.name)
-            .thenComparing(count -> count.artist);
-
     private final EntryMemory budget;
-    private final Count total = new Count("", "");
+    private final ListeningResult result = new ListeningResult();
     private final Map<String, Count> artists = new HashMap<>();
     private final Map<String, Count> tracks = new HashMap<>();
     private final Map<String, Count> shows = new HashMap<>();
-    private final Set<String> sources = new TreeSet<>();
-    private long skipped;
-    private long withoutLength;
 
     private static final class Count {
         private final String name;
@@ -52,9 +42,8 @@ final class ListeningTally {
             millis += length;
         }
 
-        void write(JsonGenerator out) throws IOException {
-            out.writeNumberField("plays", plays);
-            out.writeNumberField("seconds", Math.round(millis / 1000.0));
+        Ranked toRow() {
+            return new Ranked(name, artist, plays, millis);
         }
     }
 
@@ -64,16 +53,15 @@ final class ListeningTally {
 
     /** Counts a play of audio, given as its records with the most exact first. */
     void add(List<Told> records) {
-        records.forEach(told -> sources.add(told.entry().source()));
+        records.forEach(told -> result.addSource(told.entry().source()));
         Told best = records.getFirst();
         Play play = best.play().orElseThrow();
         long length = best.entry().end() - best.entry().start();
         if (play.isSkipped()) {
-            skipped++;
+            result.addSkipped();
             return;
         }
-        withoutLength += length > 0 ? 0 : 1;
-        total.add(length);
+        result.addPlay(length);
         if (play.medium() == Medium.MUSIC) {
             String artist = Play.fold(play.artist());
             String artistName = count(artists, artist, play.artist(), "", length);
@@ -104,38 +92,9 @@ final class ListeningTally {
 
     /** Writes the totals and the first rows of each list. */
     void write(JsonGenerator out, int limit) throws IOException {
-        total.write(out);
-        out.writeNumberField("plays_without_length", withoutLength);
-        out.writeNumberField("skipped", skipped);
-        writeTop(out, "artists", artists, limit);
-        writeTop(out, "tracks", tracks, limit);
-        writeTop(out, "shows", shows, limit);
-        out.writeFieldName("sources");
-        out.writeArray(sources.toArray(String[]::new), 0, sources.size());
-    }
-
-    private static void writeTop(JsonGenerator out, String name, Map<String, Count> counts, int limit)
-            throws IOException {
-        out.writeNumberField("total_" + name, counts.size());
-        out.writeArrayFieldStart(name);
-        var top = new PriorityQueue<>(MOST_FIRST.reversed());
-        for (Count count : counts.values()) {
-            if (top.size() < limit || MOST_FIRST.compare(count, top.element()) < 0) {
-                top.add(count);
-            }
-            if (top.size() > limit) {
-                top.remove();
-            }
-        }
-        for (Count count : top.stream().sorted(MOST_FIRST).toList()) {
-            out.writeStartObject();
-            out.writeStringField("name", count.name);
-            if (!count.artist.isEmpty()) {
-                out.writeStringField("artist", count.artist);
-            }
-            count.write(out);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        result.addList("artists", artists.size(), artists.values().stream().map(Count::toRow), limit);
+        result.addList("tracks", tracks.size(), tracks.values().stream().map(Count::toRow), limit);
+        result.addList("shows", shows.size(), shows.values().stream().map(Count::toRow), limit);
+        result.write(out);
     }
 }

@@ -1,0 +1,88 @@
+package datapunk.lake.search.browse;
+
+import datapunk.lake.model.kind.Medium;
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.IndexedActivity;
+import datapunk.lake.timeline.entry.Play;
+import datapunk.lake.timeline.entry.PlayRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** One source's record, with the number of its document. Its ID and artist are rarely needed, and read on demand. */
+final class Activity implements PlayRecord {
+    final int doc;
+    final long version;
+    final IndexedActivity facts;
+    private final IndexSnapshot snapshot;
+    private final long start;
+    private final long end;
+    private @Nullable UUID id;
+    private @Nullable String artist;
+
+    Activity(IndexSnapshot snapshot, int doc, long start, Columns columns) throws IOException {
+        this.snapshot = snapshot;
+        this.doc = doc;
+        this.start = start;
+        end = start + columns.millis();
+        version = columns.version();
+        facts = columns.readActivity();
+    }
+
+    @Override
+    public long start() {
+        return start;
+    }
+
+    @Override
+    public long end() {
+        return end;
+    }
+
+    @Override
+    public String source() {
+        return facts.origin().source();
+    }
+
+    @Override
+    public UUID id() {
+        try {
+            if (id == null) {
+                id = snapshot.columns(doc).key().id();
+            }
+            return id;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String artist() {
+        try {
+            if (artist == null) {
+                boolean isAudio =
+                        facts.origin().medium().filter(Medium::isAudio).isPresent();
+                artist = isAudio ? Play.nameArtist(snapshot.columns(doc).play().artist()) : "";
+            }
+            return artist;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public @Nullable Object identifyTitle() {
+        return facts.likeness() == 0 ? null : facts.likeness();
+    }
+
+    @Override
+    public boolean hasArtistOf(PlayRecord other) {
+        // Only music has two names, and the first is its artist.
+        return (facts.secondName() != 0
+                        && other instanceof Activity indexed
+                        && indexed.facts.hasName(facts.firstName()))
+                || PlayRecord.super.hasArtistOf(other);
+    }
+}
