@@ -40,7 +40,7 @@ class TableRulesIT {
                     select format('insert into %%I (%%s) values (%%s)', table_name, string_agg(quote_ident(column_name), ','),
                         string_agg(quote_literal(case
                             when data_type in ('ARRAY', 'jsonb') then '{}'
-                            when udt_name in ('timestamptz', 'date') then '2020-01-01'
+                            when udt_name in ('timestamp', 'timestamptz', 'date') then '2020-01-01'
                             when udt_name = 'uuid' then md5('')
                             when udt_name = 'bool' then 'true'
                             when udt_name = 'geometry' then 'SRID=4326;POINT(1 1)'
