@@ -85,8 +85,8 @@ export interface Tiles {
   isOfPlace?: boolean
 }
 
-/** The greatest zoom for which the server has these tiles. A map enlarges them beyond it. */
-export const maxZoomOf = (tiles: Tiles): number => (tiles.show === 'points' ? 16 : 14)
+/** The greatest zoom at which tiles gain detail. A map enlarges them beyond it. Routes of zoom 14 are no finer than those of 13. */
+export const maxZoomOf = (tiles: Tiles): number => (tiles.show === 'points' ? 16 : 13)
 
 /** All that is drawn over the world. Parts that stay the same object are not drawn again. */
 export interface Scene {

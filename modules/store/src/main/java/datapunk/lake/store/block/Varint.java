@@ -27,6 +27,17 @@ public final class Varint {
         }
     }
 
+    /** The same as {@link #next}, but faster if numbers of one and two bytes alternate unpredictably. */
+    public long nextSmall() {
+        if (at + 1 >= bytes.length || (bytes[at] & bytes[at + 1]) < 0) {
+            return next();
+        }
+        int maskOfSecond = bytes[at] >> 7;
+        int value = (bytes[at] & 127) | ((bytes[at + 1] << 7) & maskOfSecond);
+        at += 1 - maskOfSecond;
+        return value;
+    }
+
     /** The next eight bytes as a big-endian number. */
     public long fixed() {
         long value = 0;

@@ -2,7 +2,6 @@ package datapunk.lake.store.ways;
 
 import datapunk.lake.store.block.Varint;
 import java.util.Arrays;
-import java.util.function.Predicate;
 
 /**
  * Traces packed one after the other, so that each can be read alone: kind, start, local day, number of further days, the
@@ -67,19 +66,14 @@ public final class PackedTraces {
         return readPositions(readHead(packed, offset, into), into);
     }
 
-    /**
-     * Reads the trace that begins at an offset, if it is wanted.
-     *
-     * @param isWanted gets the trace before its positions are read
-     * @return whether it is wanted
-     */
-    public static boolean readIf(byte[] packed, int offset, Trace into, Predicate<Trace> isWanted) {
+    /** Reads the trace that begins at an offset, without its positions unless it is a stay. */
+    public static void readBrief(byte[] packed, int offset, Trace into) {
         Varint positions = readHead(packed, offset, into);
-        if (!isWanted.test(into)) {
-            return false;
+        if (into.isStay()) {
+            readPositions(positions, into);
+        } else {
+            into.clear();
         }
-        readPositions(positions, into);
-        return true;
     }
 
     private static Varint readHead(byte[] packed, int offset, Trace into) {
@@ -99,9 +93,9 @@ public final class PackedTraces {
         int x = 0;
         int y = 0;
         for (int i = 0; i < into.size; i++) {
-            long first = in.next();
+            long first = in.nextSmall();
             x += (int) unzigzag(first >>> 2);
-            y += (int) unzigzag(in.next());
+            y += (int) unzigzag(in.nextSmall());
             into.x[i] = x;
             into.y[i] = y;
             into.gap[i] = (byte) (first & 3);

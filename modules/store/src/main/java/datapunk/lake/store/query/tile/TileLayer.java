@@ -15,7 +15,7 @@ public final class TileLayer {
     public static final int EXTENT = 4096;
 
     /** Lines end so far outside of the tile that their ends cannot be seen, units. */
-    private static final int MARGIN = 128;
+    public static final int MARGIN = 128;
 
     private static final int LINES = 2;
     private static final int AREAS = 3;

@@ -20,7 +20,7 @@ final class Density {
 
     private final int width;
     private boolean[] isUsed;
-    private final float[] weight;
+    private float[] weight;
     private float[] columns;
     private float[] rows;
 
@@ -128,10 +128,11 @@ final class Density {
         return Arrays.copyOf(cells, size);
     }
 
-    /** Frees all but the weights. */
+    /** Frees all cells. */
     void trim() {
         columns = new float[0];
         rows = columns;
+        weight = columns;
     }
 
     int width() {

@@ -52,7 +52,7 @@ final class Flights {
             boolean isInOrder = airports.indexOf(from) < airports.indexOf(to);
             Route route = routes.computeIfAbsent(isInOrder ? List.of(from, to) : List.of(to, from), r -> new Route());
             route.journeys++;
-            int hue = hues.of(trace, Detail.FINEST);
+            int hue = Hues.isLong(trace, Detail.FINEST) ? hues.of(trace) : Tally.LOCAL;
             route.hues[hue == Tally.LOCAL ? hues.nearest(to.lon, to.lat) : hue]++;
         }
     }

@@ -73,19 +73,19 @@ final class Hues {
         return hue.getAsInt();
     }
 
-    /** The hue of the town that a move leads to, or {@link Tally#LOCAL} if it does not lead far. */
-    int of(Trace trace, Detail detail) {
+    /** Whether the ends of a move are far enough apart for it to lead to another town. */
+    static boolean isLong(Trace trace, Detail detail) {
         int last = trace.size() - 1;
         double right = trace.x(last) - trace.x(0);
         double down = trace.y(last) - trace.y(0);
         double unit = WORLD / (1 << detail.level());
-        if (Math.hypot(right, down) * unit < LONG) {
-            return Tally.LOCAL;
-        }
-        double shrinks = Math.cos(Math.toRadians(ZOrder.lat(trace.y(0), detail.level())));
-        return Math.hypot(right, down) * unit * shrinks < LONG
-                ? Tally.LOCAL
-                : leading.computeIfAbsent(new Ends(trace.from(), trace.to()), e -> leading(e.from, e.to));
+        double length = Math.sqrt(right * right + down * down) * unit;
+        return length >= LONG && length * Math.cos(Math.toRadians(ZOrder.lat(trace.y(0), detail.level()))) >= LONG;
+    }
+
+    /** The hue of the town that a long move leads to, or {@link Tally#LOCAL} if its journey does not lead far. */
+    int of(Trace trace) {
+        return leading.computeIfAbsent(new Ends(trace.from(), trace.to()), e -> leading(e.from, e.to));
     }
 
     /**

@@ -1,18 +1,19 @@
 package datapunk.lake.store.query.ways;
 
-import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.Owner;
 import datapunk.lake.store.ways.PackedTraces;
 import datapunk.lake.store.ways.Trace;
 import datapunk.lake.store.ways.Traffic;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /** Journeys that can be read again and again. They stay packed in memory, a few bytes for each position. */
 final class Journeys {
@@ -29,6 +30,15 @@ final class Journeys {
     private final Trace added = new Trace();
     private long[] order = new long[1024];
     private int size;
+    private long decoded;
+    private final Owner owner;
+
+    /** Identifies journeys. A checksum can be forged, so it is only compared within one account. */
+    record Fingerprint(Owner owner, int traces, long checksum) {}
+
+    Journeys(Owner owner) {
+        this.owner = owner;
+    }
 
     /** Adds the traces of a pack that somebody wants. Call {@link #sort} after the last one. */
     void add(Traffic traffic, byte[] packed, Predicate<Trace> isWanted) {
@@ -36,6 +46,7 @@ final class Journeys {
         int next;
         for (int offset = 0; offset < packed.length; offset = next) {
             next = PackedTraces.read(packed, offset, added);
+            decoded += added.size();
             if (isWanted.test(added)) {
                 if (size == order.length) {
                     order = Arrays.copyOf(order, 2 * size);
@@ -60,15 +71,22 @@ final class Journeys {
         return counts.getOrDefault(traffic, 0);
     }
 
-    /** A SHA-256 hash of the packs of one kind of traffic. */
-    String hash(Traffic traffic) {
-        MessageDigest digest = Sha256.newDigest();
+    /** The number of positions that have been unpacked so far. */
+    long countDecoded() {
+        return decoded;
+    }
+
+    /** Identifies the packs of one kind of traffic. Two different CRCs give 64 bits. */
+    Fingerprint identify(Traffic traffic) {
+        var high = new CRC32();
+        var low = new CRC32C();
         for (int pack = 0; pack < packs.size(); pack++) {
             if (traffics.get(pack) == traffic) {
-                digest.update(packs.get(pack));
+                high.update(packs.get(pack));
+                low.update(packs.get(pack));
             }
         }
-        return HexFormat.of().formatHex(digest.digest());
+        return new Fingerprint(owner, count(traffic), (high.getValue() << 32) | low.getValue());
     }
 
     /** Brings all traces into the order of their days. */
@@ -76,30 +94,37 @@ final class Journeys {
         Arrays.sort(order, 0, size);
     }
 
-    /** Visits all of them in the order of their days. The same object is used for each. */
-    void each(Consumer<Trace> visitor) {
-        each(visitor, _ -> true, _ -> true);
-    }
-
-    /** Visits only those of a selection. */
-    void each(Selection selection, Consumer<Trace> visitor) {
-        each(visitor, _ -> true, selection::has);
-    }
-
-    /** Visits only those of one kind of traffic. */
+    /** Visits those of one kind of traffic in the order of their days. The same object is used for each. */
     void each(Traffic traffic, Consumer<Trace> visitor) {
-        each(visitor, traffic::equals, _ -> true);
-    }
-
-    private void each(Consumer<Trace> visitor, Predicate<Traffic> isWanted, Predicate<Trace> isWantedHead) {
         var trace = new Trace();
         for (int i = 0; i < size; i++) {
-            int pack = (int) (order[i] >>> OFFSET) & (1 << PACK) - 1;
-            int offset = (int) order[i] & (1 << OFFSET) - 1;
-            if (isWanted.test(traffics.get(pack))
-                    && PackedTraces.readIf(packs.get(pack), offset, trace, isWantedHead)) {
+            if (traffics.get(findPack(i)) == traffic) {
+                PackedTraces.read(packs.get(findPack(i)), findOffset(i), trace);
+                decoded += trace.size();
                 visitor.accept(trace);
             }
         }
+    }
+
+    /** Visits those of a selection, each with its index among all of its traffic. Moves have no positions here. */
+    void visitBriefly(Selection selection, ObjIntConsumer<Trace> visitor) {
+        var trace = new Trace();
+        int[] seen = new int[Traffic.values().length];
+        for (int i = 0; i < size; i++) {
+            int index = seen[traffics.get(findPack(i)).ordinal()]++;
+            PackedTraces.readBrief(packs.get(findPack(i)), findOffset(i), trace);
+            decoded += trace.size();
+            if (selection.has(trace)) {
+                visitor.accept(trace, index);
+            }
+        }
+    }
+
+    private int findPack(int i) {
+        return (int) (order[i] >>> OFFSET) & ((1 << PACK) - 1);
+    }
+
+    private int findOffset(int i) {
+        return (int) order[i] & ((1 << OFFSET) - 1);
     }
 }

@@ -3,6 +3,7 @@ package datapunk.lake.store.query.ways;
 import datapunk.lake.store.query.tile.TileLayer;
 import datapunk.lake.timeline.move.TravelMode;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the ways of a net: links that go on into each other and look alike become one line. */
 final class Lines {
@@ -18,6 +19,7 @@ final class Lines {
     private final Tally tally;
     private final Hues hues;
     private final boolean[] isDrawn;
+    private final @Nullable Look[] looks;
 
     Lines(Sheet sheet, Net net, Tally tally, Hues hues) {
         this.sheet = sheet;
@@ -25,6 +27,7 @@ final class Lines {
         this.tally = tally;
         this.hues = hues;
         isDrawn = new boolean[net.links().size()];
+        looks = new Look[isDrawn.length];
     }
 
     /** What makes a line look different from the next one. */
@@ -40,6 +43,15 @@ final class Lines {
     }
 
     private Look look(int link) {
+        Look look = looks[link];
+        if (look == null) {
+            look = computeLook(link);
+            looks[link] = look;
+        }
+        return look;
+    }
+
+    private Look computeLook(int link) {
         int before = net.bends().next(link, net.links().start(link));
         int after = net.bends().next(link, net.links().end(link));
         int a = before == NONE ? link : before;
@@ -83,7 +95,7 @@ final class Lines {
             isDrawn[next] = true;
             journeys += (double) tally.journeys(next) * links.length(next);
             length += links.length(next);
-            if (look.isThin) {
+            if (look.isThin || net.isOutside(next, sheet)) {
                 pen.to(net.nodes().x(node), net.nodes().y(node));
             } else {
                 net.bends().draw(next, node, pen);

@@ -33,9 +33,11 @@ final class LinkSquares {
             last[0] = x;
             last[1] = y;
         };
-        net.bends().draw(link, net.links().start(link), pen);
-        int end = net.links().end(link);
-        pen.to(net.nodes().x(end), net.nodes().y(end));
+        if (!net.isOutside(link, sheet)) {
+            net.bends().draw(link, net.links().start(link), pen);
+            int end = net.links().end(link);
+            pen.to(net.nodes().x(end), net.nodes().y(end));
+        }
         first[link] = start;
         ends[link] = size;
     }

@@ -1,8 +1,11 @@
 package datapunk.lake.store.query.ways;
 
+import datapunk.lake.store.query.tile.TileLayer;
+import datapunk.lake.store.ways.Detail;
 import datapunk.lake.store.ways.Trace;
 import datapunk.lake.store.ways.Traffic;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * The ways of one kind of traffic around a tile, gathered from all journeys.
@@ -15,9 +18,10 @@ final class Net {
     /** Who goes back at once after so many cells did not go there: a fix was nearer to the side street. */
     private static final double SPUR = 6;
 
-    private final Trail trail;
+    private final JourneySteps steps;
+    private final BitSet isLong = new BitSet();
     private final Nodes nodes;
-    private final Pairs pairs = new Pairs();
+
     private final Links links;
     private final Routes routes;
     private final Bends bends;
@@ -27,83 +31,61 @@ final class Net {
 
     /** Gathers the journeys of this traffic that touch a sheet. */
     Net(Sheet sheet, Traffic traffic, Journeys journeys) {
-        trail = new Trail(sheet);
+        var trail = new Trail(sheet);
         var density = new Density(sheet.width());
+        Detail detail = sheet.detail();
+        steps = new JourneySteps(sheet.width());
         journeys.each(traffic, trace -> {
             if (trail.take(trace)) {
                 density.add(trail);
+                isLong.set(steps.size(), Hues.isLong(trace, detail));
             }
+            steps.add(trail);
         });
         density.blur();
         nodes = new Nodes(sheet, density);
-        var times = new Object() {
-            int[] of = new int[1024];
-        };
-        journeys.each(traffic, trace -> {
-            if (trail.take(trace)) {
-                times.of = count(times.of);
-            }
-        });
+        var pairs = new Pairs();
+        int[] times = steps.connect(nodes, pairs);
         links = new Links(nodes, pairs);
         routes = new Routes(nodes, links, pairs);
         int[] use = new int[links.size()];
         for (int pair = 0; pair < pairs.size(); pair++) {
             for (int i = 0; i < routes.length(pair); i++) {
-                use[routes.link(pair, i)] += times.of[pair];
+                use[routes.link(pair, i)] += times[pair];
             }
         }
         bends = new Bends(nodes, links, use);
         nodes.trim();
     }
 
-    /** Counts how often somebody went from one node to another between two fixes. */
-    private int[] count(int[] before) {
-        int[] times = before;
-        int last = Nodes.NONE;
-        for (int i = 0; i < trail.size(); i++) {
-            int node = nodes.of(trail, i);
-            if (trail.gap(i) != Trace.SILENT && isStep(last, node)) {
-                int pair = pairs.add(last, node);
-                times = pair < times.length ? times : Arrays.copyOf(times, 2 * times.length);
-                times[pair]++;
-            }
-            last = node;
-        }
-        return times;
-    }
-
-    private static boolean isStep(int from, int to) {
-        return from != to && from != Nodes.NONE && to != Nodes.NONE;
+    /** See {@link Hues#isLong}. */
+    boolean isLong(int journey) {
+        return isLong.get(journey);
     }
 
     /** Takes the links that a journey went along, see {@link #link} and {@link #gap}. @return their number */
-    int follow(Trace trace) {
+    int follow(int journey) {
         size = 0;
-        if (!trail.take(trace)) {
-            return 0;
-        }
-        int last = Nodes.NONE;
         int open = 0;
         double back = 0;
-        for (int i = 0; i < trail.size(); i++) {
-            int node = nodes.of(trail, i);
-            if (trail.gap(i) == Trace.SILENT) {
+        for (int step : steps.get(journey)) {
+            byte gap = JourneySteps.readGap(step);
+            if (gap == Trace.SILENT) {
                 open = size;
-            } else if (isStep(last, node)) {
-                int pair = pairs.find(last, node);
-                int steps = routes.length(pair);
-                for (int k = 0; k < steps; k++) {
-                    int link = routes.link(pair, last < node ? steps - 1 - k : k);
+            } else {
+                int pair = JourneySteps.readPair(step);
+                int length = routes.length(pair);
+                for (int k = 0; k < length; k++) {
+                    int link = routes.link(pair, JourneySteps.isAscending(step) ? length - 1 - k : k);
                     if (size > open && way[size - 1] == link && back + links.length(link) < SPUR) {
                         size--;
                         back += links.length(link);
                     } else {
-                        add(link, trail.gap(i));
+                        add(link, gap);
                         back = 0;
                     }
                 }
             }
-            last = node;
         }
         return size;
     }
@@ -125,6 +107,15 @@ final class Net {
     /** What is known of the journey there, see {@link Trace#gap}. */
     byte gap(int i) {
         return gaps[i];
+    }
+
+    /** Whether a link's curve, which bends by less than its length, lies well outside the tile of a sheet. */
+    boolean isOutside(int link, Sheet sheet) {
+        int start = links.start(link);
+        double reach = 2 * nodes.distance(start, links.end(link));
+        double first = sheet.unit(Math.min(nodes.x(start), nodes.y(start)) + reach);
+        double last = sheet.unit(Math.max(nodes.x(start), nodes.y(start)) - reach);
+        return first < -TileLayer.MARGIN || last > TileLayer.EXTENT + TileLayer.MARGIN;
     }
 
     Nodes nodes() {

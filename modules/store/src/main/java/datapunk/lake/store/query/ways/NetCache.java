@@ -13,7 +13,7 @@ import java.time.Duration;
 final class NetCache {
     /** A net of fewer journeys is built quickly. */
     private static final int MIN_JOURNEYS = 500;
-    /** A net takes 1 to 4 MB. */
+    /** A net takes a few megabytes. */
     private static final int MAX_NETS = 12;
 
     private final Cache<Key, Net> nets = Caffeine.newBuilder()
@@ -25,7 +25,7 @@ final class NetCache {
 
     private long clearings;
 
-    private record Key(Sheet sheet, Traffic traffic, String journeys) {}
+    private record Key(Sheet sheet, Traffic traffic, Journeys.Fingerprint journeys) {}
 
     /** A net that one thread may use until it runs {@code giveBack}. */
     record Loan(Net net, Runnable giveBack) {}
@@ -35,7 +35,7 @@ final class NetCache {
         if (journeys.count(traffic) < MIN_JOURNEYS) {
             return new Loan(new Net(sheet, traffic, journeys), () -> {});
         }
-        var key = new Key(sheet, traffic, journeys.hash(traffic));
+        var key = new Key(sheet, traffic, journeys.identify(traffic));
         long before = countClearings();
         Net kept = nets.asMap().remove(key);
         Net net = kept == null ? new Net(sheet, traffic, journeys) : kept;

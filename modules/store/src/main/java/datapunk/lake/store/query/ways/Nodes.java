@@ -48,7 +48,7 @@ final class Nodes {
     private final boolean hasNoise;
 
     private final float[] reach;
-    private final int[] nearest;
+    private int[] nearest;
     private float[] distance;
     private int size;
     private float[] x = new float[1024];
@@ -120,18 +120,21 @@ final class Nodes {
         drawn[size] = drawnTo(cell);
         float near = reach[cell / width] * reach[cell / width];
         int far = (int) Math.ceil(reach[cell / width] * FARTHEST);
-        for (int row = Math.max(0, cell / width - far); row <= Math.min(width - 1, cell / width + far); row++) {
+        int firstColumn = Math.max(0, cell % width - far);
+        int lastColumn = Math.min(width - 1, cell % width + far);
+        int lastRow = Math.min(width - 1, cell / width + far);
+        float centre = x[size];
+        float weight = density.at(cell);
+        for (int row = Math.max(0, cell / width - far); row <= lastRow; row++) {
             float down = row + 0.5f - y[size];
-            for (int column = Math.max(0, cell % width - far);
-                    column <= Math.min(width - 1, cell % width + far);
-                    column++) {
-                float right = column + 0.5f - x[size];
+            for (int column = firstColumn; column <= lastColumn; column++) {
+                float right = column + 0.5f - centre;
                 float share = (right * right + down * down) / near;
                 int at = row * width + column;
                 if (share < distance[at] && share < FARTHEST * FARTHEST) {
                     distance[at] = share;
                     nearest[at] = size;
-                    float crowd = share <= 1 ? Float.MAX_VALUE : density.at(cell) * SKIRT[(int) (share * STEPS)];
+                    float crowd = share <= 1 ? Float.MAX_VALUE : weight * SKIRT[(int) (share * STEPS)];
                     gathered[at] = Math.max(gathered[at], crowd);
                 }
             }
@@ -173,8 +176,9 @@ final class Nodes {
         return (row / BLOCK + 1) * blocks + column / BLOCK + 1;
     }
 
-    /** Frees the memory that is needed only to build a net. {@link #reaching} must not be called afterwards. */
+    /** Frees the memory that is needed only to build a net. Afterwards, nodes have only their positions. */
     void trim() {
+        nearest = new int[0];
         distance = new float[0];
         density.trim();
     }
@@ -203,15 +207,13 @@ final class Nodes {
         return Math.sqrt(right * right + down * down);
     }
 
-    /** The node that a position of a trail belongs to, or {@link #NONE}. */
-    int of(Trail trail, int i) {
-        int node =
-                trail.doubt(i) == 0 ? nearest(trail.x(i), trail.y(i)) : busiest(trail.x(i), trail.y(i), trail.doubt(i));
-        return node == NONE ? NONE : drawn[node];
+    /** The node that a fix in a cell belongs to, or {@link #NONE}. */
+    int findAt(int cell) {
+        return nearest[cell] == NONE ? NONE : drawn[nearest[cell]];
     }
 
-    /** The node at the busiest cell around a position. */
-    private int busiest(float column, float row, float around) {
+    /** The node at the busiest cell around a position, or {@link #NONE}. */
+    int findAround(float column, float row, float around) {
         int best = NONE;
         float most = 0;
         for (int y = Math.max(0, (int) (row - around)); y <= Math.min(width - 1, row + around); y++) {
@@ -219,7 +221,7 @@ final class Nodes {
                 int cell = y * width + x;
                 if (density.at(cell) > most && nearest[cell] != NONE) {
                     most = density.at(cell);
-                    best = nearest[cell];
+                    best = findAt(cell);
                 }
             }
         }

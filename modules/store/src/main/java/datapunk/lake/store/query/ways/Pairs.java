@@ -4,7 +4,6 @@ import java.util.Arrays;
 
 /** Numbers pairs of nodes in the order in which they appear; a pair has no direction. */
 final class Pairs {
-    private static final int NONE = -1;
 
     private long[] pairs = new long[1024];
     private int size;
@@ -37,12 +36,6 @@ final class Pairs {
     private void put(int slot, long pair, int number) {
         table[slot] = pair;
         numbers[slot] = number;
-    }
-
-    /** The number of a pair, or -1 if it never appeared. */
-    int find(int a, int b) {
-        int slot = slot(pair(a, b));
-        return table[slot] == 0 ? NONE : numbers[slot];
     }
 
     private static long pair(int a, int b) {

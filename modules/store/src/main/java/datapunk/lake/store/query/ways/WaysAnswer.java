@@ -56,7 +56,7 @@ public final class WaysAnswer {
         int x = question.x();
         int y = question.y();
         var selection = new Selection(question.period(), question.place().map(PlaceId::cell));
-        var journeys = new Journeys();
+        var journeys = new Journeys(snapshot.owner());
         Sheet streets = Sheet.of(Traffic.STREET, z, x, y);
         Sheet rails = Sheet.of(Traffic.RAIL, z, x, y);
         Supplier<List<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
@@ -103,14 +103,14 @@ public final class WaysAnswer {
     }
 
     private static Flights flights(LakeSnapshot snapshot, Hues hues, Selection selection) {
-        var journeys = new Journeys();
+        var journeys = new Journeys(snapshot.owner());
         for (Row row : begin(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))
                 .get()) {
             journeys.add(Traffic.AIR, LakeSnapshot.bytes(row, 0), _ -> true);
         }
         journeys.sort();
         var flights = new Flights(hues);
-        journeys.each(trace -> flights.add(trace, selection.has(trace)));
+        journeys.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));
         return flights;
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.store.query.ways;
 import datapunk.lake.store.query.tile.TileLayer;
 import datapunk.lake.store.ways.Trace;
 import datapunk.lake.store.ways.Traffic;
+import datapunk.lake.timeline.move.TravelMode;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
@@ -46,14 +47,12 @@ final class WaysTile {
     void draw(Journeys journeys, Selection selection) {
         var squares = new DaySquares(z);
         Map<Traffic, Gathered> nets = new EnumMap<>(Traffic.class);
-        int[] number = {0};
-        journeys.each(selection, trace -> {
-            number[0]++;
+        journeys.visitBriefly(selection, (trace, index) -> {
             if (trace.isStay()) {
                 squares.add(square(trace, squares), selection.firstDay(trace), selection.lastDay(trace));
             } else {
                 Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, journeys));
-                count(net, trace, number[0], squares);
+                count(net, trace, index, squares);
             }
         });
         nets.values().forEach(net -> net.draw(hues, ways));
@@ -65,12 +64,13 @@ final class WaysTile {
         return squares.at(sheet.unit(streets.column(stay.x(0))), sheet.unit(streets.row(stay.y(0))));
     }
 
-    private void count(Gathered to, Trace trace, int number, DaySquares squares) {
-        int links = to.net.follow(trace);
-        int hue = links == 0 ? Tally.LOCAL : hues.of(trace, to.sheet.detail());
+    private void count(Gathered to, Trace trace, int index, DaySquares squares) {
+        int links = to.net.follow(index);
+        int hue = links > 0 && to.net.isLong(index) ? hues.of(trace) : Tally.LOCAL;
+        TravelMode mode = trace.mode();
         for (int i = 0; i < links; i++) {
             int link = to.net.link(i);
-            to.tally.add(link, number, trace.mode(), hue, to.net.gap(i));
+            to.tally.add(link, index + 1, mode, hue, to.net.gap(i));
             to.squares.add(link, trace.day(), squares);
         }
     }

@@ -2,6 +2,7 @@ package datapunk.lake.store.query.ways;
 
 import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Fix;
+import datapunk.lake.store.query.KnownLake;
 import datapunk.lake.store.ways.Detail;
 import datapunk.lake.store.ways.TestTraces;
 import datapunk.lake.store.ways.Traffic;
@@ -125,15 +126,15 @@ final class MadeUpLife {
         var tile = new WaysTile(z, x, y, hues);
         tile.draw(journeys(z, x, y), selection);
         var flights = new Flights(hues);
-        var planes = new Journeys();
+        var planes = new Journeys(KnownLake.OWNER);
         planes.add(Traffic.AIR, TestTraces.pack(Traffic.AIR, Detail.FINEST, stays, moves), _ -> true);
-        planes.each(trace -> flights.add(trace, selection.has(trace)));
+        planes.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));
         tile.draw(flights);
         return tile.bytes();
     }
 
     Journeys journeys(int z, int x, int y) {
-        var journeys = new Journeys();
+        var journeys = new Journeys(KnownLake.OWNER);
         for (Traffic traffic : new Traffic[] {Traffic.STREET, Traffic.RAIL}) {
             Detail detail = Sheet.of(traffic, z, x, y).detail();
             journeys.add(traffic, TestTraces.pack(traffic, detail, stays, moves), _ -> true);

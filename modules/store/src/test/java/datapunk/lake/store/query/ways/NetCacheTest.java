@@ -4,12 +4,16 @@ import static datapunk.lake.store.query.ways.MadeUpLife.X;
 import static datapunk.lake.store.query.ways.MadeUpLife.Y;
 import static datapunk.lake.store.query.ways.MadeUpLife.ZOOM;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Owner;
 import datapunk.lake.store.ways.Traffic;
 import datapunk.lake.timeline.move.TravelMode;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +58,25 @@ class NetCacheTest {
 
         assertNotSame(kept.net(), lent.net());
         assertNotSame(lent.net(), borrow().net());
+    }
+
+    @Test
+    void aTileUnpacksEachPositionOnceMoreForANewNetAndNotAtAllForAKeptOne() {
+        commute(602);
+        WaysTile.NETS.clear();
+        for (int passes : new int[] {2, 1}) {
+            Journeys journeys = life.journeys(ZOOM, X, Y);
+            long positions = journeys.countDecoded();
+            new WaysTile(ZOOM, X, Y, new Hues(List.of())).draw(journeys, Selection.ALL);
+            assertEquals(passes, (double) journeys.countDecoded() / positions, 0.2);
+        }
+    }
+
+    @Test
+    void anotherAccountNeverGetsTheSameNet() {
+        assertNotEquals(
+                new Journeys(new Owner(1)).identify(Traffic.STREET),
+                new Journeys(new Owner(2)).identify(Traffic.STREET));
     }
 
     @Test
