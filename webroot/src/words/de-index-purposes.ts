@@ -144,6 +144,7 @@ export const purposes = {
   tail_pkey: 'Liest zwischengespeicherte Live-Daten der Reihe nach.',
   thumbnail_pkey: 'Findet ein Vorschaubild.',
   tile_consent_pkey: 'Findet den Kachelserver, den ein Konto für Straßennamen erlaubt.',
+  timeline_pack_pkey: 'Findet die Aufenthalte und Wege eines langen Zeitraums.',
   timeline_pkey: 'Findet den Stand der Zeitleiste eines Kontos.',
   town_hue_pkey: 'Findet die Farbe einer Stadt.',
   watched_file_path: 'Erkennt die bekannten Dateien eines überwachten Ordners.',

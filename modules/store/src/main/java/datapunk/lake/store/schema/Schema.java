@@ -89,7 +89,8 @@ public final class Schema {
             "V074_connections",
             "V075_imessage",
             "V076_imported_trips",
-            "V077_conversation_counts");
+            "V077_conversation_counts",
+            "V078_timeline_packs");
 
     private Schema() {}
 

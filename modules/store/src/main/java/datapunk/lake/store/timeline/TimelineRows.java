@@ -94,6 +94,13 @@ final class TimelineRows {
             moves.text(move.detail());
         }
         moves.end();
+        pack(from, to);
+    }
+
+    private void pack(long from, long to) throws SQLException {
+        try (var s = connection.createStatement()) {
+            s.execute("select pack_timeline(" + shard + ", " + text(from) + ", " + text(to) + ")");
+        }
     }
 
     /** Gives a stay another end (UTC milliseconds) and number of fixes. */
@@ -110,6 +117,7 @@ final class TimelineRows {
                         fixes,
                         shard,
                         StatementRows.time(stay.start()));
+        pack(stay.start(), stay.start());
     }
 
     /** Whether a stay was added or removed, or the end of a stay or of the last move has passed a quarter hour. */

@@ -126,6 +126,7 @@ final class TestLake implements AutoCloseable {
                 "move",
                 "outlier",
                 "way",
+                "timeline_pack",
                 "place",
                 "stated",
                 "quarantine",

@@ -95,7 +95,8 @@ class TimelineIT {
 
     /** Number and hash of the stays, of the moves, and of what the map shows of them. */
     static String life(TestLake lake) throws SQLException {
-        return hash(lake, "stay") + ", " + hash(lake, "move") + ", " + hash(lake, "way");
+        return hash(lake, "stay") + ", " + hash(lake, "move") + ", " + hash(lake, "way") + ", "
+                + hash(lake, "timeline_pack");
     }
 
     private static String hash(TestLake lake, String table) throws SQLException {
@@ -367,9 +368,9 @@ class TimelineIT {
     void whatIsUndoneLeavesNoStay() throws SQLException {
         try (var lake = new TestLake()) {
             UUID id = lake.load(days(0, 10), 1000);
-            assertNotEquals("0 , 0 , 0 ", life(lake));
+            assertNotEquals("0 , 0 , 0 , 0 ", life(lake));
             lake.undo(id);
-            assertEquals("0 , 0 , 0 ", life(lake));
+            assertEquals("0 , 0 , 0 , 0 ", life(lake));
         }
     }
 

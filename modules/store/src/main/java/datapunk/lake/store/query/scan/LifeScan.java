@@ -58,18 +58,24 @@ public final class LifeScan {
 
     /** All stays of a period, with their times and places only. */
     public static List<Stay> stays(LakeSnapshot snapshot, Period period) {
+        List<Stay> stays = new ArrayList<>();
+        Optional<String> after = TimelinePacks.visitStays(snapshot, period, stays::add);
         return collect(
                 snapshot,
-                rows(snapshot, "stay", "s.lon, s.lat", period),
+                stays,
+                rows(snapshot, "stay", "s.lon, s.lat", period, ALL, after),
                 row -> new Stay(millis(row, START), millis(row, END), row.getInteger(OWN), row.getInteger(OWN + 1), 0));
     }
 
     /** All moves of a period, without their number of fixes and with only the ends of their paths. */
     public static List<Move> moves(LakeSnapshot snapshot, Period period) {
         String columns = "s.mode, s.metres, s.path[1:2] || s.path[cardinality(s.path) - 1:]";
+        List<Move> moves = new ArrayList<>();
+        Optional<String> after = TimelinePacks.visitMoves(snapshot, period, moves::add);
         return collect(
                 snapshot,
-                rows(snapshot, "move", columns, period),
+                moves,
+                rows(snapshot, "move", columns, period, ALL, after),
                 row -> new Move(
                         millis(row, START),
                         millis(row, END),
@@ -82,8 +88,9 @@ public final class LifeScan {
                                 .toArray())));
     }
 
-    private static <T> List<T> collect(LakeSnapshot snapshot, RowBatches rows, Function<Row, T> outline) {
-        List<T> outlines = new ArrayList<>();
+    private static <T> List<T> collect(
+            LakeSnapshot snapshot, List<T> outlines, RowBatches rows, Function<Row, T> outline) {
+        snapshot.memory().add((long) BYTES_PER_OUTLINE * outlines.size());
         rows.forEachRemaining(row -> {
             snapshot.memory().add(BYTES_PER_OUTLINE);
             outlines.add(outline.apply(row));
