@@ -12,6 +12,8 @@ from (
           select stream, sum(keys) from series where shard_key = $1 group by stream) d on d.stream = s.id
     where s.shard_key = $1
     group by s.kind
+    -- Without this, the condition below would count the photos a second time.
+    offset 0
 ) k
 where n > 0
 order by kind
