@@ -133,7 +133,7 @@ final class MediaVerticle extends VerticleBase {
                 "media-maintenance",
                 MAINTENANCE_LANES,
                 workspace::accounts,
-                workspace.unlessFenced(new Maintenance(workspace, copies, this::located, documents::wake)),
+                workspace.unlessFenced(new Maintenance(workspace, copies, this::followFiles, documents::wake)),
                 System::nanoTime);
         maintenance = new Job("media-maintenance", database, maintenanceLanes, this::checkHealth);
     }
@@ -257,6 +257,12 @@ final class MediaVerticle extends VerticleBase {
                         + (tools.ffmpeg().isPresent()
                                 ? " and videos."
                                 : ", but not of videos (ffmpeg is not installed)."));
+    }
+
+    /** Blocks. */
+    private void followFiles(Owner owner) {
+        located(owner);
+        backlog.recount(owner);
     }
 
     private void located(Owner owner) {

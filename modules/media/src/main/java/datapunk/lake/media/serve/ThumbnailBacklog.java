@@ -56,24 +56,28 @@ public final class ThumbnailBacklog implements AccountLanes.Task {
 
     /** How many thumbnails are missing. Blocks. */
     public long count(Owner owner) {
-        return workspace
-                .catalogue()
-                .read("thumbnails_count", row -> row.getLong(0), owner.shard(), types())
-                .getFirst();
+        return thumbnails.missing().count(owner);
     }
 
-    private String[] types() {
-        return workspace.renderer().tools().types();
+    /** Corrects the count after files were added or removed. Blocks. */
+    public void recount(Owner owner) {
+        thumbnails.missing().recount(owner);
     }
 
     @Override
     public void run(Owner owner) throws IOException {
+        List<Position> first = page(owner, new Position("infinity", new UUID(0, 0)));
+        if (first.isEmpty()) {
+            return;
+        }
+        thumbnails.missing().begin(owner);
         try (ExecutorService pool = Executors.newFixedThreadPool(
                 lanes, Thread.ofPlatform().name("thumbnails").daemon().factory())) {
-            var after = new Position("infinity", new UUID(0, 0));
-            for (List<Position> page = page(owner, after); !page.isEmpty(); page = page(owner, page.getLast())) {
+            for (List<Position> page = first; !page.isEmpty(); page = page(owner, page.getLast())) {
                 make(owner, page.stream().map(Position::item).distinct().toList(), pool);
             }
+        } finally {
+            thumbnails.missing().end(owner);
         }
     }
 
@@ -84,7 +88,7 @@ public final class ThumbnailBacklog implements AccountLanes.Task {
                         "thumbnails_missing",
                         row -> new Position(row.getString(0), row.getUUID(1)),
                         owner.shard(),
-                        types(),
+                        workspace.renderer().tools().types(),
                         after.time(),
                         after.item(),
                         PAGE);

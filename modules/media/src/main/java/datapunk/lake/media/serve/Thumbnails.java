@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,24 @@ public final class Thumbnails {
 
     private final Workspace workspace;
     private final MediaFiles files;
+    private final MissingThumbnails missing;
 
     /** Makes them from these files. */
     public Thumbnails(Workspace workspace, MediaFiles files) {
         this.workspace = workspace;
         this.files = files;
+        this.missing = new MissingThumbnails(owner -> workspace
+                .catalogue()
+                .read(
+                        "thumbnails_count",
+                        row -> row.getLong(0),
+                        owner.shard(),
+                        workspace.renderer().tools().types())
+                .getFirst());
+    }
+
+    MissingThumbnails missing() {
+        return missing;
     }
 
     /** The stored small thumbnail, if there is one. Does not block. Fails if decoding the file has failed before. */
@@ -161,7 +175,7 @@ public final class Thumbnails {
                 .catalogue()
                 .update(
                         "thumbnail_add",
-                        _ -> true,
+                        row -> row.getBoolean(0),
                         owner.shard(),
                         lasting.stream().map(Outcome::item).toArray(UUID[]::new),
                         lasting.stream()
@@ -171,6 +185,7 @@ public final class Thumbnails {
                         lasting.stream()
                                 .map(one ->
                                         one.fault() == null ? null : one.fault().code())
-                                .toArray(String[]::new));
+                                .toArray(String[]::new))
+                .onSuccess(areNew -> missing.subtract(owner, Collections.frequency(areNew, true)));
     }
 }
