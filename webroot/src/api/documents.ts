@@ -16,6 +16,8 @@ export const readDocument = (id: string, signal: AbortSignal) => getJson<Documen
 
 export const readStatus = () => getJson<DocumentStatus>('/api/documents/status')
 
+export const readExtraction = () => getJson<Omit<DocumentStatus, 'ocr'>>('/api/documents/status?pages=false')
+
 export const setOcr = (enabled: boolean, languages?: string[]) => putJson<DocumentStatus>('/api/documents/ocr', { enabled, languages })
 
 export const formatPagePath = (id: string, page: number): string => `${pathOf(id)}/pages/${page}`

@@ -2,7 +2,7 @@
   import Info from '@lucide/svelte/icons/info'
   import Search from '@lucide/svelte/icons/search'
   import { onMount, untrack } from 'svelte'
-  import { type DocumentList, listDocuments, readStatus } from '../api/documents'
+  import { type DocumentList, listDocuments, readExtraction } from '../api/documents'
   import Tile from '../documents/Tile.svelte'
   import { Loaded, refill } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
@@ -20,7 +20,7 @@
 
   const filter = $derived(Object.fromEntries(Object.entries(router.route.options ?? {}).filter(([name, value]) => value && FILTERS.some((known) => known === name))))
   const isFiltered = $derived(Object.keys(filter).length > 0)
-  const status = new Polled(readStatus, 3000)
+  const status = new Polled(readExtraction, 3000)
   const pending = $derived(status.latest?.pending ?? 0)
   const loaded = new Loaded<DocumentList>({
     key: () => JSON.stringify(filter),

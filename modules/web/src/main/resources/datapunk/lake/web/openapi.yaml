@@ -3203,6 +3203,8 @@ paths:
       x-access: member
       summary: Get the progress of text extraction and text recognition.
       description: This work runs in the background after each import.
+      parameters:
+        - {name: pages, in: query, schema: {type: boolean, default: true}, description: 'With `false`, the pages are not counted, which is faster. `pagesDone` and `pagesLeft` are then 0, and `secondsLeft` is null.'}
       responses:
         '200':
           description: The status.

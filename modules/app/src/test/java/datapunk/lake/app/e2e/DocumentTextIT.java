@@ -257,6 +257,11 @@ final class DocumentTextIT {
         load(writeMailbox(scan.getBytes(UTF_8)), screenshot);
         assertEquals("Stamped", readStoredText());
         assertEquals(2, readProgress().getLong("pagesLeft"));
+        assertEquals(
+                0,
+                http.json("/api/documents/status?pages=false")
+                        .getJsonObject("ocr")
+                        .getLong("pagesLeft"));
 
         assertTrue(enableRecognition("../eng").contains("language-unknown"));
         enableRecognition("eng");

@@ -29,12 +29,15 @@ public final class DocumentApi {
     public static final Call<RenderPage, MediaApi.Thumbnail> PAGE = new Call<>("media.document.render", LONG);
 
     /** Returns the progress of text extraction. */
-    public static final Call<MediaApi.Account, DocumentStatus> STATUS = new Call<>("media.documents.status", SHORT);
+    public static final Call<ReadStatus, DocumentStatus> STATUS = new Call<>("media.documents.status", SHORT);
 
     /** Changes the settings of text recognition; faults {@code media-tool-missing} and {@code language-unknown}. */
     public static final Call<SetOcr, DocumentStatus> SET_OCR = new Call<>("media.ocr.set", SHORT);
 
     private DocumentApi() {}
+
+    /** Requests the status. Counting the pages for text recognition looks up every scan and screenshot. */
+    public record ReadStatus(Owner owner, boolean countsPages) implements BusMessage {}
 
     /** Requests at most {@code limit} documents, after the cursor of an earlier page; fault {@code cursor-malformed}. */
     public record ListDocuments(Owner owner, Filter filter, Optional<String> after, int limit) implements BusMessage {}

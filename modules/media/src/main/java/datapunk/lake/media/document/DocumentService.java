@@ -60,13 +60,15 @@ public final class DocumentService {
         bus.answer(DocumentApi.READ, request -> FileWork.run(readers, () -> queries.read(request)));
         bus.answer(DocumentApi.OPEN, request -> FileWork.run(readers, () -> pages.open(request)));
         bus.answer(DocumentApi.PAGE, request -> FileWork.run(decoders, () -> pages.render(request)));
-        bus.answer(DocumentApi.STATUS, account -> FileWork.run(readers, () -> readStatus(account.owner())));
+        bus.answer(
+                DocumentApi.STATUS,
+                request -> FileWork.run(readers, () -> readStatus(request.owner(), request.countsPages())));
         bus.answer(
                 DocumentApi.SET_OCR,
                 request -> FileWork.run(readers, () -> {
                     settings.change(request);
                     recognise(request.owner());
-                    return readStatus(request.owner());
+                    return readStatus(request.owner(), true);
                 }));
     }
 
@@ -106,7 +108,7 @@ public final class DocumentService {
     }
 
     /** An import that has just ended may have documents that are not counted yet. */
-    private DocumentStatus readStatus(Owner owner) throws IOException {
+    private DocumentStatus readStatus(Owner owner, boolean countsPages) throws IOException {
         boolean isBehind = !workspace
                         .catalogue()
                         .read("unscanned", _ -> true, owner.shard(), workspace.places())
@@ -119,6 +121,7 @@ public final class DocumentService {
                 .catalogue()
                 .read("documents_count", row -> row.getLong(0), owner.shard())
                 .getFirst();
-        return new DocumentStatus(Math.max(isBehind ? 1 : 0, pending), tools.listMissing(), settings.describe(owner));
+        return new DocumentStatus(
+                Math.max(isBehind ? 1 : 0, pending), tools.listMissing(), settings.describe(owner, countsPages));
     }
 }

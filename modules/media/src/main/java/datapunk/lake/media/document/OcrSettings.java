@@ -42,8 +42,12 @@ final class OcrSettings {
                 : "";
     }
 
-    DocumentStatus.Ocr describe(Owner owner) throws IOException {
+    DocumentStatus.Ocr describe(Owner owner, boolean countsPages) throws IOException {
         Setting setting = read(owner);
+        if (!countsPages) {
+            return new DocumentStatus.Ocr(
+                    setting.enabled(), setting.languages(), listInstalled(), 0, 0, Optional.empty());
+        }
         Row counts = workspace
                 .catalogue()
                 .read("ocr_counts", row -> row, owner.shard(), String.join("+", setting.languages()))

@@ -6,7 +6,6 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary;
-import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -41,12 +40,7 @@ public final class DocumentRoutes {
     /** Adds the routes, which need sign-in. */
     public void add(Router router) {
         router.get("/api/documents").handler(this::list);
-        router.get("/api/documents/status")
-                .handler(ctx -> reply(
-                        ctx,
-                        bus.ask(
-                                DocumentApi.STATUS,
-                                new MediaApi.Account(Caller.of(ctx).owner()))));
+        router.get("/api/documents/status").handler(this::sendStatus);
         router.put("/api/documents/ocr").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::setOcr);
         router.get("/api/documents/:id").handler(ctx -> reply(ctx, bus.ask(DocumentApi.READ, readDocument(ctx))));
         router.get("/api/documents/:id/original").handler(this::sendOriginal);
@@ -72,6 +66,15 @@ public final class DocumentRoutes {
                 .map(given -> Optional.ofNullable(byName.get(given))
                         .orElseThrow(() ->
                                 Params.malformed(name, "must be one of " + String.join(", ", byName.keySet()) + ".")));
+    }
+
+    private void sendStatus(RoutingContext ctx) {
+        boolean countsPages = new Params(ctx.queryParams()).flag("pages", true);
+        reply(
+                ctx,
+                bus.ask(
+                        DocumentApi.STATUS,
+                        new DocumentApi.ReadStatus(Caller.of(ctx).owner(), countsPages)));
     }
 
     private void setOcr(RoutingContext ctx) {
