@@ -2,9 +2,11 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
 import datapunk.lake.store.query.json.JsonAnswer;
+import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
 import java.time.ZoneId;
@@ -50,6 +52,13 @@ public final class ListeningAnswer {
         List<String> ids = new ArrayList<>();
         for (Period batch :
                 batches(snapshot, new TreeMap<>(Map.of(question.period().from(), question.period())))) {
+            var from = ItemScan.time(batch.from() - Fix.DAY);
+            var to = ItemScan.time(batch.to() + Fix.DAY);
+            if (snapshot.rows("play_ambiguous", from, to).isEmpty()) {
+                snapshot.rows("play_offline_copies", from, to)
+                        .forEach(row -> ids.add(new ItemId(row.getLong(0), row.getUUID(1)).text()));
+                continue;
+            }
             try (var budget = new EntryMemory()) {
                 List<Told> all = Things.readAudio(snapshot, batch, ZoneId.of(question.zone()), budget);
                 Set<Told> kept = Set.copyOf(Things.removeCopies(snapshot, new ArrayList<>(all)));
