@@ -10,12 +10,7 @@ import datapunk.lake.bus.cache.NodeStatus.RedisState;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
-import datapunk.lake.bus.search.BrowseApi;
-import datapunk.lake.bus.search.BrowseApi.IndexedAnswer;
-import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Change;
-import datapunk.lake.bus.store.EntryQuestions.Listening;
-import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.live.TailApi;
@@ -81,26 +76,15 @@ final class CacheVerticle extends VerticleBase {
                 this::invalidate,
                 config.redis().map(url -> new Coherence.RedisAddress(vertx, url)));
         var warmerAdapter = new WarmerAdapter(vertx, memory, coherence, config.warming());
-        var loaders = new AnswerLoaders(this::load, question -> bus.ask(StoreApi.PREFETCH, question));
+        var loaders = new AnswerLoaders(
+                question -> bus.ask(StoreApi.ANSWER, question, RequestScope.current()),
+                question -> bus.ask(StoreApi.PREFETCH, question));
         Optional<RequestRecorder> recorder = openRequestLog(warmerAdapter);
         ReadListener listener = recorder.<ReadListener>map(r -> r).orElse(warmerAdapter);
         var readPath = new ReadPath(vertx, coherence, memory, loaders, listener);
         warmerAdapter.connect(readPath);
         parts = Optional.of(new Parts(coherence, readPath, warmerAdapter, recorder));
         return restoreWarmer(warmerAdapter).onSuccess(notices -> serve(memory, notices));
-    }
-
-    /** Asks the store. Plays are ranked by the search index, unless it declines, fails or does not run. */
-    private Future<Answer> load(Question question) {
-        RequestScope scope = RequestScope.current();
-        if (!(question instanceof Listening listening)) {
-            return bus.ask(StoreApi.ANSWER, question, scope);
-        }
-        return bus.ask(BrowseApi.RANK_PLAYS, listening, scope)
-                .map(IndexedAnswer::answer)
-                .otherwise(Optional.empty())
-                .compose(found ->
-                        found.map(Future::succeededFuture).orElseGet(() -> bus.ask(StoreApi.ANSWER, question, scope)));
     }
 
     /** Opens the request log beside the snapshot file, if it is switched on. */

@@ -1,11 +1,12 @@
 package datapunk.lake.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.bus.cache.AskSince;
-import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.EntryQuestions.Listening;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi;
@@ -38,7 +39,7 @@ class PlayRankingIT {
             new StringBuilder("uts,utc_time,artist,artist_mbid,album,album_mbid,track,track_mbid\n");
 
     @Test
-    void agreesWithTheStoreAndLeavesItTheAnswerWhenStopped(@TempDir Path folder) throws Exception {
+    void agreesWithTheStoreWithoutAskingIt(@TempDir Path folder) throws Exception {
         for (long i = 0; i < 3_500; i++) {
             addPlay(START + (i * 400_000));
         }
@@ -52,21 +53,18 @@ class PlayRankingIT {
                     exports.write("scrobbles.csv", scrobbles.toString()));
             UUID last = lake.load(owner, exports.write("StreamingHistory_music_0.json", account.encode()));
             compare(lake, owner, 3);
+            String copies =
+                    toText(lake.ask(StoreApi.ANSWER, new EntryQuestions.PlayCopies(owner, Period.ALWAYS, "UTC")));
+            assertFalse(new JsonObject(copies).getJsonArray("copies").isEmpty());
             lake.undo(owner, last);
             compare(lake, owner, 2);
 
             var scans = new AtomicInteger();
             lake.addCallListener((address, _, _) -> scans.addAndGet(address.equals(StoreApi.ANSWER.address()) ? 1 : 0));
-            String indexed = askCache(lake, owner, "UTC");
+            var question = new Listening(owner, List.of(Period.ALWAYS), 5, "UTC");
+            assertTrue(lake.ask(BrowseApi.RANK_PLAYS, question).answer().isPresent());
             assertEquals(0, scans.get(), "The store must not read the plays.");
-            lake.stopSearch();
-            assertEquals(indexed, askCache(lake, owner, "Asia/Tokyo"));
         }
-    }
-
-    private static String askCache(SearchLake lake, Owner owner, String zone) {
-        var question = new Listening(owner, List.of(Period.ALWAYS), 5, zone);
-        return toText(lake.ask(CacheApi.ANSWER, new AskSince(question, 0)).answer());
     }
 
     private static void compare(SearchLake lake, Owner owner, int sources) {

@@ -40,6 +40,9 @@ final class ActivityScan {
     /** Covers the offset of a wall-clock time and the length of an all-day record. */
     private static final long MARGIN = 2 * Fix.DAY;
 
+    /** The large sources whose records are never copies at a wrong time, which saves reading that for each. */
+    private static final List<String> EXACT_SOURCES = List.of("spotify", "lastfm");
+
     private final CallerData data;
     private final Selection selection;
     private final Consumer<List<Activity>> consumer;
@@ -111,7 +114,8 @@ final class ActivityScan {
             waiting.put(entry, record);
             entries.add(entry);
         } else if (medium.isAudio()) {
-            if (!columns.mayBeCopy()
+            if (EXACT_SOURCES.contains(origin.source())
+                    || !columns.mayBeCopy()
                     || !isCopy(new ItemId(columns.time(0), columns.key().id()), around)) {
                 plays.add(record);
             }

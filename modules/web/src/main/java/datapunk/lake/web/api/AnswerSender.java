@@ -53,6 +53,11 @@ public final class AnswerSender {
                 .onFailure(ctx::fail);
     }
 
+    /** Sends an answer that did not come from the cache, with the same headers. */
+    void sendComputed(RoutingContext ctx, Question question, ServedAnswer served) {
+        send(ctx, question.key(), served, answer -> sendBody(ctx, answer)).onFailure(ctx::fail);
+    }
+
     private Future<ServedAnswer> ask(RoutingContext ctx, Question question, RequestScope scope) {
         return bus.ask(CacheApi.ANSWER, new AskSince(question, GenerationHeader.read(ctx)), scope);
     }

@@ -1,15 +1,20 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.cache.ServedAnswer;
+import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.store.EntryQuestions.Listening;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.Params;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 
-/** {@code /api/listening}. The search module knows when the user was at a place, and the store counts the plays. */
+/** {@code /api/listening}. The search module knows when the user was at a place. */
 public final class ListeningRoute {
     private static final int DEFAULT_LIMIT = 10;
 
@@ -30,8 +35,25 @@ public final class ListeningRoute {
                                     SearchApi.VISITS, new SearchApi.ReadVisits(caller.owner(), caller.allowed(), place))
                             .map(visits -> anywhere.within(visits.periods())))
                     .orElseGet(() -> Future.succeededFuture(anywhere))
-                    .onSuccess(question -> answers.answer(ctx, (_, _) -> question))
+                    .onSuccess(question -> rank(ctx, bus, answers, question))
                     .onFailure(ctx::fail);
         });
+    }
+
+    /** The search index ranks the plays. If it declines, fails or does not run, the store does. */
+    private static void rank(RoutingContext ctx, Bus bus, AnswerSender answers, Listening question) {
+        long begun = System.nanoTime();
+        bus.ask(BrowseApi.RANK_PLAYS, question, Responses.scopeOf(ctx))
+                .map(indexed -> indexed.answer().filter(answer -> answer.generation() >= GenerationHeader.read(ctx)))
+                .otherwise(Optional.empty())
+                .onSuccess(found -> {
+                    double millis = (System.nanoTime() - begun) / 1e6;
+                    found.ifPresentOrElse(
+                            answer -> answers.sendComputed(
+                                    ctx,
+                                    question,
+                                    new ServedAnswer(answer, answer.generation(), Optional.empty(), millis)),
+                            () -> answers.answer(ctx, (_, _) -> question));
+                });
     }
 }
