@@ -275,8 +275,10 @@ public interface Question extends BusMessage {
      * {@code moves} (start, end, first site, last site, mode, metres) and {@code nights} (epoch day of the morning,
      * site). A site is -1 or an index into {@code sites} (longitude and latitude in 1e-7 degrees, place ID, name).
      * {@code earlier} and {@code later} say whether the timeline goes on beyond them.
+     *
+     * @param withMoves whether to fill {@code moves}, the largest of the arrays
      */
-    record Outline(Owner owner, Period period) implements Question {
+    record Outline(Owner owner, Period period, boolean withMoves) implements Question {
         @Override
         public Scope scope() {
             return LifePart.SCOPE;

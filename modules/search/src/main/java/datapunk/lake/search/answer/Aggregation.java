@@ -74,7 +74,7 @@ final class Aggregation {
     }
 
     void add(Fact fact) {
-        if (fact.isDated()) {
+        if (fact.isDated() && query.operation() != Operation.RANK) {
             dated++;
             if (kept.size() < Math.max(SHOWN, offset + limit)) {
                 kept.add(fact);

@@ -4,6 +4,8 @@ import datapunk.lake.bus.search.HistoryAnswer.Gaps;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
+import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Fix;
@@ -51,9 +53,10 @@ public final class FactScan {
         around = new Period(
                 query.from().map(day -> (day.toEpochDay() - 1) * Fix.DAY).orElse(Long.MIN_VALUE),
                 query.to().map(day -> (day.toEpochDay() + 2) * Fix.DAY).orElse(Long.MAX_VALUE));
+        boolean needsMoves = query.subject() == Subject.MOVES || query.operation() == Operation.AT;
         timeline = new TimelineOutline(
                 data.allows(KindGroup.PLACES)
-                        ? data.read(new Question.Outline(data.asker().owner(), around))
+                        ? data.read(new Question.Outline(data.asker().owner(), around, needsMoves))
                         : JsonObject.of(),
                 data.asker().zone());
         recorded = rules.group() == KindGroup.PLACES ? timeline.recorded : new RecordedDays();

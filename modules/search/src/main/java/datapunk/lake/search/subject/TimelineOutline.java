@@ -23,6 +23,8 @@ public final class TimelineOutline {
     static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
     final NavigableMap<Long, Stay> stays = new TreeMap<>();
+
+    /** It is only filled for questions about moves, or about where the user was at some time. */
     final NavigableMap<Long, Move> moves = new TreeMap<>();
 
     /** Where each night was spent, by the day of its evening. */

@@ -38,7 +38,7 @@ final class WorkoutFacts {
         Optional<String> after = Optional.empty();
         do {
             JsonObject page = scan.data.read(new VitalQuestions.Workouts(
-                    asker.owner(), scan.around, PAGE, after, asker.zone().getId()));
+                    asker.owner(), scan.around, PAGE, after, asker.zone().getId(), false));
             for (JsonObject workout : CallerData.listObjects(page, "workouts")) {
                 ItemId id = ItemId.parse(workout.getString("id")).orElseThrow();
                 if (!ofChats.contains(id.item())) {

@@ -38,7 +38,7 @@ public final class DayPieces<K, T extends DayTable<T>> {
     public void flush() {
         if (day != null && table.size() > 0) {
             visitor.accept(day, DaySlice.whole(table));
-            table = rows.empty();
+            table = table.empty(table.size());
         }
     }
 }

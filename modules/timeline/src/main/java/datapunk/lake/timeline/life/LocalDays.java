@@ -18,9 +18,17 @@ public final class LocalDays {
         List<LocalDay> days = new ArrayList<>();
         long covered = Long.MIN_VALUE;
         long inZoneUntil = Long.MIN_VALUE;
+        ZoneId zone = null;
         for (Span span : spans) {
+            int before = days.size();
             removeEarlyDay(days, span, inZoneUntil);
-            add(days, span, covered);
+            boolean isWithinLastDay = days.size() == before
+                    && span.zone().equals(zone)
+                    && span.end() <= days.getLast().end();
+            if (!isWithinLastDay) {
+                add(days, span, covered);
+            }
+            zone = span.zone();
             inZoneUntil = Math.max(inZoneUntil, span.inZoneUntil());
             covered = Math.max(covered, span.end());
         }

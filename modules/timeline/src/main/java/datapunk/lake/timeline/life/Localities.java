@@ -8,12 +8,18 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Country, town and time zone of stays; each place is looked up once. Not thread-safe. */
 public final class Localities {
     private final Gazetteer gazetteer;
     private final Map<Long, Locality> known = new HashMap<>();
     private final Map<String, ZoneId> zones = new HashMap<>();
+
+    /** Most stays and moves begin at a few places, and finding the cell of a position takes a logarithm. */
+    private final @Nullable Found[] recent = new Found[251];
+
+    private record Found(int lon, int lat, Locality locality) {}
 
     /** Looks places up in this gazetteer. */
     public Localities(Gazetteer gazetteer) {
@@ -22,8 +28,14 @@ public final class Localities {
 
     /** The locality of a position, 1e-7 degrees. */
     public Locality at(int lon, int lat) {
-        long cell = ZOrder.parent(ZOrder.codeOf(lon, lat), Gazetteer.LEVEL);
-        return known.computeIfAbsent(cell, gazetteer::localityOfCell);
+        int slot = Math.floorMod((31 * lon) + lat, recent.length);
+        Found found = recent[slot];
+        if (found == null || found.lon != lon || found.lat != lat) {
+            long cell = ZOrder.parent(ZOrder.codeOf(lon, lat), Gazetteer.LEVEL);
+            found = new Found(lon, lat, known.computeIfAbsent(cell, gazetteer::localityOfCell));
+            recent[slot] = found;
+        }
+        return found.locality;
     }
 
     /** The district at a position (1e-7 degrees) if one is known, else the town; empty far out at sea. */

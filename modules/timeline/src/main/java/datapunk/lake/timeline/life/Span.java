@@ -36,7 +36,7 @@ record Span(long start, long end, ZoneId zone, long inZoneUntil) {
                     .or(() -> from.map(localities::zone))
                     .or(() -> before.map(Span::zone))
                     .or(() -> after.map(localities::zone))
-                    .orElse(ZoneId.of("UTC"));
+                    .orElseGet(() -> ZoneId.of("UTC"));
             spans.add(new Span(move.start(), move.end(), zone, own.isPresent() ? move.start() + 1 : Long.MIN_VALUE));
         }
         stays.subList(next, stays.size()).forEach(stay -> spans.add(of(stay, localities)));

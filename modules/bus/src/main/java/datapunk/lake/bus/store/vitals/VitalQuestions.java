@@ -146,9 +146,16 @@ public final class VitalQuestions {
      * A page of the workouts that start in a period, newest first.
      *
      * @param after cursor of the previous page
+     * @param infersZones whether to look up the user's zone for each workout without a position
      */
-    public record Workouts(Owner owner, Period period, int limit, Optional<String> after, String zone)
+    public record Workouts(
+            Owner owner, Period period, int limit, Optional<String> after, String zone, boolean infersZones)
             implements Question {
+        /** A page with all zones. */
+        public Workouts(Owner owner, Period period, int limit, Optional<String> after, String zone) {
+            this(owner, period, limit, after, zone, true);
+        }
+
         @Override
         public Scope scope() {
             return SCOPE;

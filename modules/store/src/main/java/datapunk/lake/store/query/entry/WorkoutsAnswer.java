@@ -52,11 +52,13 @@ public final class WorkoutsAnswer {
         var answer = new WorkoutsAnswer(snapshot, question);
         List<List<Told>> workouts = answer.read();
         Positions positions = EntriesAnswer.positions(snapshot, workouts);
+        var unknown = new Whereabouts((_, _) -> List.of(), new Period(0, 0), ZoneId.of(question.zone()));
         return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("workouts");
             for (List<Told> workout : workouts.subList(0, Math.min(workouts.size(), question.limit()))) {
                 out.writeStartObject();
-                EntriesAnswer.brief(out, workout, answer.around(workout.getFirst()), positions);
+                EntriesAnswer.brief(
+                        out, workout, question.infersZones() ? answer.around(workout.getFirst()) : unknown, positions);
                 out.writeStringField("sport", sport(workout).name().toLowerCase(Locale.ROOT));
                 out.writeEndObject();
             }

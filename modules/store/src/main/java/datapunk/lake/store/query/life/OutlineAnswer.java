@@ -34,7 +34,11 @@ import java.util.stream.Stream;
 public final class OutlineAnswer {
     private final Map<Position, Integer> sites = new LinkedHashMap<>();
 
-    private OutlineAnswer() {}
+    private final boolean withMoves;
+
+    private OutlineAnswer(boolean withMoves) {
+        this.withMoves = withMoves;
+    }
 
     /** Writes the outline. The ends of journeys that count for a country are among the stays. */
     public static Answer write(LakeSnapshot snapshot, Question.Outline question) {
@@ -46,7 +50,7 @@ public final class OutlineAnswer {
                 .forEach(row ->
                         names.put(new Position(row.getInteger("lon"), row.getInteger("lat")), row.getString("name")));
         return JsonAnswer.of(snapshot, out -> {
-            new OutlineAnswer().writeTimeline(out, stays, moves, names);
+            new OutlineAnswer(question.withMoves()).writeTimeline(out, stays, moves, names);
             out.writeBooleanField("earlier", hasTimeline(snapshot, new Period(Long.MIN_VALUE, around.from())));
             out.writeBooleanField("later", hasTimeline(snapshot, new Period(around.to(), Long.MAX_VALUE)));
         });
@@ -75,7 +79,7 @@ public final class OutlineAnswer {
                 "stays",
                 all,
                 stay -> List.of(stay.start(), stay.end(), addSite(stay.lon(), stay.lat()), counted.contains(stay)));
-        writeTuples(out, "moves", moves, move -> {
+        writeTuples(out, "moves", withMoves ? moves : List.<Move>of(), move -> {
             int[] path = move.path().lonLats();
             int from = path.length < 2 ? -1 : addSite(path[0], path[1]);
             int to = path.length < 2 ? -1 : addSite(path[path.length - 2], path[path.length - 1]);
