@@ -128,6 +128,7 @@ final class HeavyBench implements Callable<Integer> {
                 HeavyLake.ImportTimes times = lake.fill(life);
                 totals.put(role.qualify("import_s"), Math.round(10 * times.imported()) / 10.0)
                         .put(role.qualify("derived_s"), Math.round(10 * times.derived()) / 10.0);
+                lake.process().awaitRouteTiles();
             }
         }
     }

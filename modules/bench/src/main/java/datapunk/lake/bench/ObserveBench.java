@@ -105,6 +105,7 @@ final class ObserveBench extends ImportBench {
         try (var lake = start(folder, postgres, true)) {
             lake.awaitEnd(lake.importFile(file));
             lake.seconds("/api/tiles/0/0/0.mvt");
+            lake.awaitRouteTiles();
             lake.pause(SETTLE_MILLIS);
             List<Cpu.Cost> minutes = new ArrayList<>();
             for (int minute = 0; minute < 3; minute++) {

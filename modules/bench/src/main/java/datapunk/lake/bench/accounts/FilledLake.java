@@ -129,6 +129,7 @@ public final class FilledLake {
             new SearchClient(lake, token).awaitMeaning();
             lake.awaitDerived(token);
         }
+        lake.awaitRouteTiles();
         try (var statement = database.createStatement()) {
             statement.execute("vacuum analyze");
             statement.execute("checkpoint");

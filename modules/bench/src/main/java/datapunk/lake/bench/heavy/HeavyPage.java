@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 record HeavyPage(String address, boolean isBounded) {
     private static final int YEAR = LifeGenerator.LAST_YEAR;
+    private static final String LAST_YEAR = "?from=" + YEAR + "-01-01&to=" + HeavyLife.END;
 
     private static final List<String> BOUNDED = List.of(
             "day/" + HeavyLife.END.minusDays(12),
@@ -40,6 +41,7 @@ record HeavyPage(String address, boolean isBounded) {
             "life",
             "map",
             "map@5.12,52.09,12",
+            "map@5.12,52.09,12" + LAST_YEAR,
             "place/{place}",
             "countries",
             "years",
@@ -53,7 +55,7 @@ record HeavyPage(String address, boolean isBounded) {
             "search",
             "search?find=hotel%20booking",
             "browse/music",
-            "browse/music?from=" + YEAR + "-01-01&to=" + HeavyLife.END,
+            "browse/music" + LAST_YEAR,
             "browse/films",
             "browse/web",
             "browse/notes",

@@ -60,6 +60,7 @@ public final class PageTimings {
     public void record(Role role, HeavyLake lake, HeavyLife life) throws IOException, InterruptedException {
         out.accept("recording " + pages.size() + " pages of the " + role.name().toLowerCase(Locale.ROOT) + " lake");
         var _ = new CallFixtures(lake, life);
+        lake.process().awaitRouteTiles();
         lake.restartWithoutThumbnails();
         replays.put(role, new PageReplay(lake, pages));
     }

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 /** A lake in a separate process, started from its jar and used through its API. */
 public final class LakeProcess implements AutoCloseable {
     private static final int LEDGER_MILLIS = 250;
+
+    /** A busy lake updates its metrics within this time. */
+    private static final int REPORT_MILLIS = 2_500;
+
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
     private static final Duration TIMEOUT = TimeLimits.ofSeconds(120);
     private static final Duration DERIVING_LIMIT = Duration.ofMinutes(30);
@@ -200,6 +204,17 @@ public final class LakeProcess implements AutoCloseable {
             }
             pause(200);
         }
+    }
+
+    /** Waits for the stored route tiles, which are drawn a minute after an import. The timeline must be derived. */
+    public void awaitRouteTiles() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + DERIVING_LIMIT.toNanos();
+        do {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("The route tiles were not drawn.");
+            }
+            pause(REPORT_MILLIS);
+        } while (value(metrics(), "lake_route_tile_jobs") > 0);
     }
 
     /** Changes a region of the cache until the next start. */

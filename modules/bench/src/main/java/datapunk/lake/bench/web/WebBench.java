@@ -102,6 +102,7 @@ public final class WebBench implements Callable<Integer> {
             lake.pause(LOOK_MILLIS);
             answer = lake.json("/api/life", lake.key());
         } while (answer.getJsonObject("life") == null || !lake.isUpToDate());
+        lake.awaitRouteTiles();
         return answer.getJsonObject("life");
     }
 
