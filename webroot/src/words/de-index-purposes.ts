@@ -150,5 +150,7 @@ export const purposes = {
   watched_file_path: 'Erkennt die bekannten Dateien eines überwachten Ordners.',
   watched_folder_pkey: 'Listet die überwachten Ordner.',
   way_pkey: 'Findet die Routen einer Kartenkachel.',
+  way_tile_job_pkey: 'Findet, wann Routenkacheln zu zeichnen sind.',
+  way_tile_pkey: 'Findet eine gespeicherte Routenkachel.',
   webhook_pkey: 'Findet einen Webhook.',
 }

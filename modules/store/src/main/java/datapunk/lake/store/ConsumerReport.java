@@ -28,11 +28,13 @@ final class ConsumerReport {
         List<String> behind = new ArrayList<>();
         List<String> failing = new ArrayList<>();
         long renewed = 0;
+        long tileJobs = 0;
         for (Row row : consumers) {
             String name = row.getString(0);
             long failures = row.getLong(1);
             boolean late = row.getBoolean(2);
             renewed = row.getLong(3);
+            tileJobs = row.getLong(4);
             if (failures > 0) {
                 failing.add(name);
             } else if (late) {
@@ -41,6 +43,7 @@ final class ConsumerReport {
             metrics.add(Metric.of("lake_consumer_failures", failures, "name", name));
             metrics.add(Metric.of("lake_consumer_behind", late ? 1 : 0, "name", name));
         }
+        metrics.add(Metric.of("lake_route_tile_jobs", tileJobs));
         if (!failing.isEmpty()) {
             return new Report(
                     "derived",

@@ -29,6 +29,7 @@ import datapunk.lake.store.oidc.IdentityTable;
 import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.query.ways.TileDrawer;
 import datapunk.lake.store.shard.ShardTables;
 import datapunk.lake.store.share.ShareTable;
 import datapunk.lake.store.share.ZoneTable;
@@ -48,6 +49,9 @@ final class StoreVerticle extends VerticleBase {
     private static final long REPORT_MILLIS = 2_000;
     private static final long LOAD_MILLIS = 1_000;
     private static final long ASKED_MILLIS = 250;
+
+    /** The pause between two stored tiles while somebody is asking. */
+    private static final long TILE_PAUSE_MILLIS = 500;
 
     private final Bus bus;
     private final BackgroundThrottle throttle;
@@ -100,6 +104,8 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(StoreApi.READ_REJECTS, ledgers::rejects);
         answerAccounts(new Accounts(pool, writes));
         new FenceWatch(bus, pool).start(vertx);
+        new TileDrawer(prefetchHandler, writes, () -> vertx.timer(throttle.isAsked() ? TILE_PAUSE_MILLIS : 1))
+                .start(vertx);
         new ShardTables(pool, writes).answer(bus);
         new PasswordTable(pool, writes).answer(bus);
         new IdentityTable(pool, writes).answer(bus);

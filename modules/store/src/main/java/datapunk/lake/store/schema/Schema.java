@@ -90,7 +90,8 @@ public final class Schema {
             "V075_imessage",
             "V076_imported_trips",
             "V077_conversation_counts",
-            "V078_timeline_packs");
+            "V078_timeline_packs",
+            "V079_way_tiles");
 
     private Schema() {}
 

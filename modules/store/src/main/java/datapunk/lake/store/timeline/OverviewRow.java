@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.ways.PlaceId;
+import datapunk.lake.store.ways.StoredTiles;
 import datapunk.lake.timeline.life.BestDay;
 import datapunk.lake.timeline.life.Countries;
 import datapunk.lake.timeline.life.Home;
@@ -54,6 +55,7 @@ final class OverviewRow {
         Map<TownName, Integer> hues = TownHues.give(visited, kept);
         if (!hues.equals(known)) {
             keep(hues);
+            new StoredTiles(connection, shard).redrawLater();
             TimelineScope.Part.ALL.forEach(shown::part);
         }
         int changed = new Statements(connection, OverviewRow.class)

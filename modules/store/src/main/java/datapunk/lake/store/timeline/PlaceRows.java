@@ -8,6 +8,7 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.ways.StoredTiles;
 import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.life.Position;
@@ -68,6 +69,7 @@ final class PlaceRows {
         copy.end();
         if (!weights.equals(readWeights())) {
             shown.part(TimelineScope.Part.ROUTES);
+            new StoredTiles(connection, shard).redrawLater();
         }
         if (isAnyRenamed(gone, now)) {
             shown.part(TimelineScope.Part.NAMES);

@@ -14,6 +14,7 @@ import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.index.Months;
 import datapunk.lake.store.timeline.DeviceDays.Days;
 import datapunk.lake.store.timeline.Windows.Window;
+import datapunk.lake.store.ways.StoredTiles;
 import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.Habits;
 import datapunk.lake.timeline.Timeline;
@@ -214,6 +215,7 @@ final class StoredLife {
         }
         new HabitsRow(connection, shard).keep(habits, (System.nanoTime() - begin) / 1e9);
         new WayRows(connection, shard).replace(updatePlaces(corrections));
+        new StoredTiles(connection, shard).redrawSoon();
         List<Correction> meanwhile = new CorrectionRows(connection, shard).changedSince(corrections);
         if (!meanwhile.isEmpty()) {
             follow(meanwhile);
@@ -289,6 +291,7 @@ final class StoredLife {
     private void updateWays(List<Correction> corrections, Set<Integer> months) throws SQLException {
         if (new WayRows(connection, shard).replace(updatePlaces(corrections), months)) {
             shown.part(TimelineScope.Part.ROUTES);
+            new StoredTiles(connection, shard).redrawLater();
         }
     }
 

@@ -5,12 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.Item;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.Span;
+import datapunk.lake.model.Texts;
+import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +95,34 @@ class TimelinePacksIT {
         assertEquals(
                 0,
                 lake.pool.query("select from timeline_pack").execute().await().size());
+    }
+
+    @Test
+    void theWorkoutsOfAnAnswerNeedNoStays() throws SQLException {
+        change(0, 20, 1);
+        var id = new UUID(0, 1);
+        var texts = new Texts("Run", "", List.of(), List.of(), List.of());
+        lake.load(
+                KnownLake.OWNER,
+                "run",
+                List.of(new Item(
+                        id,
+                        id,
+                        Feed.measured("tcx"),
+                        ObservationKind.WORKOUT,
+                        Span.at(10 * Fix.DAY),
+                        Optional.empty(),
+                        texts,
+                        "{}",
+                        Optional.empty(),
+                        0)));
+        for (boolean infersZones : List.of(true, false)) {
+            var question = new VitalQuestions.Workouts(
+                    KnownLake.OWNER, Period.ALWAYS, 10, Optional.empty(), "UTC", infersZones);
+            long stays =
+                    read(1, snapshot -> RowsRead.count(snapshot, () -> WorkoutsAnswer.of(snapshot, question), "stay"));
+            assertEquals(infersZones, stays > 0);
+        }
     }
 
     @Test

@@ -36,10 +36,10 @@ class WaysIT {
     private static final Owner OWNER = new Owner(78);
     private static final long MONDAY = 1_557_100_800_000L;
     private static final int DAYS = 35;
-    private static final int HOME = 124_921_000;
-    private static final int WORK = 125_900_000;
-    private static final int LAKE = 123_942_000;
-    private static final int LAT = 556_867_000;
+    static final int HOME = 124_921_000;
+    static final int WORK = 125_900_000;
+    static final int LAKE = 123_942_000;
+    static final int LAT = 556_867_000;
 
     private static KnownLake lake;
     private static UUID dayAtTheLake;
@@ -61,7 +61,7 @@ class WaysIT {
         lake.close();
     }
 
-    private static List<Fix> day(int day, int there) {
+    static List<Fix> day(int day, int there) {
         List<Fix> fixes = new ArrayList<>();
         for (int minute = 0; minute < 1440; minute++) {
             boolean out = minute >= 480 && minute < 500;

@@ -45,6 +45,7 @@ public final class LakeSnapshot {
             "vital_extents",
             "vital_sleep",
             "vital_totals",
+            "way_tile",
             "ways");
 
     private final ReadConnection connection;

@@ -10,7 +10,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** What all answers with a vector tile have in common. */
 public final class TileBody {
-    private static final String MEDIA_TYPE = "application/vnd.mapbox-vector-tile";
+    /** The type of a vector tile. */
+    public static final String MEDIA_TYPE = "application/vnd.mapbox-vector-tile";
+
     private static final int MIN_GZIP_BYTES = 1024;
 
     private TileBody() {}

@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.ways;
 
+import datapunk.lake.bus.Body;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.geo.Gazetteer;
@@ -38,9 +39,23 @@ public final class WaysAnswer {
     /** The tile that was asked for. */
     public static Answer of(LakeSnapshot snapshot, Question.Ways question) {
         TileBody.check(question.z(), question.x(), question.y(), MAX_ZOOM);
+        List<Row> stored = question.period().always() && question.place().isEmpty()
+                ? snapshot.rows("way_tile", question.z(), question.x(), question.y())
+                : List.of();
+        return stored.isEmpty()
+                ? draw(snapshot, question, new Journeys(snapshot.owner()))
+                : new Answer(
+                        Body.wrap(LakeSnapshot.bytes(stored.getFirst(), 0)),
+                        TileBody.MEDIA_TYPE,
+                        stored.getFirst().getBoolean(1),
+                        snapshot.generation());
+    }
+
+    /** Draws a tile, and adds the journeys around it to the given ones, which must be empty. */
+    static Answer draw(LakeSnapshot snapshot, Question.Ways question, Journeys journeys) {
         TURNS.acquireUninterruptibly();
         try {
-            return TileBody.answer(tile(snapshot, question), snapshot.generation());
+            return TileBody.answer(tile(snapshot, question, journeys), snapshot.generation());
         } finally {
             TURNS.release();
         }
@@ -51,12 +66,11 @@ public final class WaysAnswer {
         WaysTile.NETS.clear();
     }
 
-    private static byte[] tile(LakeSnapshot snapshot, Question.Ways question) {
+    private static byte[] tile(LakeSnapshot snapshot, Question.Ways question, Journeys journeys) {
         int z = question.z();
         int x = question.x();
         int y = question.y();
         var selection = new Selection(question.period(), question.place().map(PlaceId::cell));
-        var journeys = new Journeys(snapshot.owner());
         Sheet streets = Sheet.of(Traffic.STREET, z, x, y);
         Sheet rails = Sheet.of(Traffic.RAIL, z, x, y);
         Supplier<List<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
