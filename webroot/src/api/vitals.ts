@@ -25,7 +25,7 @@ export const vitalSeries = async (q: { kind?: string; from: string; to: string; 
   (await get<ResponseOf<'/api/vitals/series'>>('/series', q, signal)).series
 
 export const workouts = (q: { from: string; to: string; zone: string; after: string | undefined }, signal?: AbortSignal) =>
-  get<ResponseOf<'/api/vitals/workouts'>>('/workouts', { ...q, limit: '200' }, signal)
+  get<ResponseOf<'/api/vitals/workouts'>>('/workouts', { ...q, limit: '50' }, signal)
 
 export const workout = (id: string, q: { unit: 'km' | 'mi'; zone: string }, signal?: AbortSignal) => get<Workout>(`/workouts/${encodeURIComponent(id)}`, q, signal)
 

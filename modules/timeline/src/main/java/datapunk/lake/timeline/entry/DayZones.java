@@ -31,7 +31,8 @@ public final class DayZones {
     /** The zones of these presences, which are in the order of time. */
     public DayZones(List<Presence> presences) {
         for (Presence presence : presences) {
-            for (long day = presence.day(presence.start()); day <= presence.day(presence.end()); day++) {
+            long lastDay = presence.day(presence.end());
+            for (long day = presence.day(presence.start()); day <= lastDay; day++) {
                 List<Presence> known = byDay.computeIfAbsent(day, _ -> new ArrayList<>(1));
                 if (!known.isEmpty() && known.getLast().zone().equals(presence.zone())) {
                     Presence last = known.removeLast();

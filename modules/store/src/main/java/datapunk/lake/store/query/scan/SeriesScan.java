@@ -28,6 +28,7 @@ public final class SeriesScan {
     private static final int CONTENT = 4;
     private static final int AT = 4;
     private static final int IS_COARSE = 9;
+    private static final int SIZE = 10;
     private static final int READ_AT_ONCE = 100_000;
 
     /** The memory of one step of a rollup. */
@@ -172,24 +173,24 @@ public final class SeriesScan {
             Consumer<SourceDay<Rollup>> quarters,
             Consumer<SourceDay<MeasurementTable>> raw) {
         List<SourceDay<Long>> missing = new ArrayList<>();
-        Set<SourceDay<Long>> coarse = new HashSet<>();
+        List<SourceDay<Long>> split = new ArrayList<>();
+        List<SourceDay<StoredPart>> coarse = new ArrayList<>();
         for (Row row :
                 snapshot.rows("series_own_days", kind.code(), period.firstDay(), period.endDay(), kind.isCounter())) {
             var day = new SourceDay<>(row.getString(1), row.getInteger(2), row.getLong(0));
             if (row.getBoolean(3)) {
                 quarters.accept(new SourceDay<>(day.feed(), day.day(), rollup(row, RollupConsumer.QUARTER)));
-            } else {
+            } else if (!row.getBoolean(IS_COARSE)) {
                 missing.add(day);
-            }
-            if (row.getBoolean(IS_COARSE)) {
-                coarse.add(day);
+            } else if (row.getInteger(SIZE) instanceof Integer size) {
+                coarse.add(new SourceDay<>(day.feed(), day.day(), new StoredPart(key(day), 0, 0, size, size)));
+            } else {
+                split.add(day);
             }
         }
-        Map<Boolean, List<SourceDay<Long>>> isCoarse =
-                missing.stream().collect(Collectors.partitioningBy(coarse::contains));
-        visitCounted(snapshot, kind, parts(snapshot, isCoarse.getOrDefault(true, List.of()), Period.ALWAYS), raw);
-        sumUp(snapshot, isCoarse.getOrDefault(false, List.of()), kind, RollupConsumer.QUARTER)
-                .forEach(quarters);
+        coarse.addAll(parts(snapshot, split, Period.ALWAYS));
+        visitCounted(snapshot, kind, coarse, raw);
+        sumUp(snapshot, missing, kind, RollupConsumer.QUARTER).forEach(quarters);
     }
 
     private static Rollup rollup(Row row, int minutes) {

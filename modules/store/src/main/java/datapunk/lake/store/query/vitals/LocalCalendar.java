@@ -6,6 +6,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.timeline.entry.DayZones;
+import datapunk.lake.timeline.life.Position;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -28,11 +29,14 @@ final class LocalCalendar {
     /** The calendar around some days, by the user's stays. {@code zone} applies on days without one. */
     static LocalCalendar of(LakeSnapshot snapshot, int fromDay, int toDay, String zone) {
         Period period = Period.days(fromDay - CONTEXT_DAYS, toDay + CONTEXT_DAYS);
+        Map<Position, ZoneId> byPlace = new HashMap<>();
         List<DayZones.Presence> presences = LifeScan.stays(snapshot, period).stream()
                 .map(stay -> new DayZones.Presence(
                         Math.max(stay.start(), period.from()),
                         Math.min(stay.end(), period.to()),
-                        WallClock.zoneAt(stay.lon() / 1e7, stay.lat() / 1e7)))
+                        byPlace.computeIfAbsent(
+                                new Position(stay.lon(), stay.lat()),
+                                _ -> WallClock.zoneAt(stay.lon() / 1e7, stay.lat() / 1e7))))
                 .toList();
         return new LocalCalendar(new DayZones(presences), ZoneId.of(zone));
     }

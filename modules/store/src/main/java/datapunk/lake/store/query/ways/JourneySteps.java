@@ -36,7 +36,7 @@ final class JourneySteps {
             float doubt = trail.doubt(i);
             int cell = width * width;
             if (doubt == 0 && x >= 0 && y >= 0 && x < width && y < width) {
-                cell = ((int) y * width) + (int) x;
+                cell = (((int) y) * width) + (int) x;
             } else if (doubt > 0 && Math.min(x, y) + doubt >= 0 && Math.max(x, y) - doubt < width) {
                 guesses.add(new Guess(x, y, doubt));
                 cell = -guesses.size();

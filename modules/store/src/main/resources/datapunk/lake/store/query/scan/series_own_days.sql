@@ -1,10 +1,11 @@
--- Like series_days with quarter hours, for the user's own devices. The last column is true if $5 is and the day has a
--- measurement that is longer than a quarter hour.
+-- Like series_days with quarter hours, for the user's own devices. is_coarse is true if $5 is and the day has a measurement
+-- that is longer than a quarter hour. The last column is the size of a day that has only one row.
 select s.id, s.feed, b.day, r.at is not null, array_send(r.at), array_send(r.n), array_send(r.sum), array_send(r.min),
-       array_send(r.max), b.is_coarse
+       array_send(r.max), b.is_coarse, b.size
 from stream s
 cross join lateral (
-    select b.day, coalesce(bool_or($5::boolean and 900000 < any (b.interval)), false) as is_coarse
+    select b.day, coalesce(bool_or($5::boolean and 900000 < any (b.interval)), false) as is_coarse,
+           max(b.n) filter (where b.part = 0) as size
     from series b
     where b.shard_key = $1 and b.stream = s.id and b.day >= $3 and b.day < $4
     group by b.day
