@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The route tiles of one period and place. */
 record RouteLayer(Owner owner, Period period, Optional<String> place) {
     /** Closer maps enlarge the tiles of this zoom. */
-    static final int MAX_ZOOM = 14;
+    static final int MAX_ZOOM = 13;
 
     /** More tiles than a screen shows: requests far apart that happened at the same time. */
     private static final int MAX_TILES = 64;

@@ -70,7 +70,7 @@ class VisitTest {
         Map<Question, PageRule> next = click(values(DAY));
 
         assertEquals(PageRule.NEXT_DAY, next.get(ENTRIES));
-        assertEquals(PageRule.NEXT_DAY, next.get(tile(14, 8801, 5374)));
+        assertEquals(PageRule.NEXT_DAY, next.get(tile(13, 4400, 2687)));
         assertEquals(PageRule.NEXT_DAY, next.get(DayPage.diary(OWNER, DAY + 2)));
         assertEquals(PageRule.ADJACENT_DAY, next.get(DayPage.diary(OWNER, DAY - 1)));
     }
@@ -160,9 +160,9 @@ class VisitTest {
     @Test
     void onlyTilesThatExistArePredicted() {
         assertEquals(5, click(tile(0, 0, 0)).size());
-        assertTrue(click(tile(14, 0, 16_383)).keySet().stream()
+        assertTrue(click(tile(13, 0, 8_191)).keySet().stream()
                 .map(Question.Ways.class::cast)
-                .allMatch(tile -> tile.z() <= 14 && tile.x() >= 0 && tile.y() >> tile.z() == 0));
+                .allMatch(tile -> tile.z() <= 13 && tile.x() >= 0 && tile.y() >> tile.z() == 0));
         assertEquals(Map.of(), click(tile(12, 0, 0), tile(12, 4000, 4000)));
     }
 }
