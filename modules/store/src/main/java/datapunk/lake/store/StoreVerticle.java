@@ -29,7 +29,7 @@ import datapunk.lake.store.oidc.IdentityTable;
 import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
-import datapunk.lake.store.query.ways.TileDrawer;
+import datapunk.lake.store.query.TileDrawer;
 import datapunk.lake.store.shard.ShardTables;
 import datapunk.lake.store.share.ShareTable;
 import datapunk.lake.store.share.ZoneTable;

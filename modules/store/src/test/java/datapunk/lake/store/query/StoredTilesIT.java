@@ -15,7 +15,6 @@ import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
-import datapunk.lake.store.query.ways.TileDrawer;
 import datapunk.lake.store.query.ways.WaysAnswer;
 import io.vertx.core.Future;
 import java.sql.SQLException;

@@ -43,7 +43,7 @@ public final class WaysAnswer {
                 ? snapshot.rows("way_tile", question.z(), question.x(), question.y())
                 : List.of();
         return stored.isEmpty()
-                ? draw(snapshot, question, new Journeys(snapshot.owner()))
+                ? draw(snapshot, question).answer()
                 : new Answer(
                         Body.wrap(LakeSnapshot.bytes(stored.getFirst(), 0)),
                         TileBody.MEDIA_TYPE,
@@ -51,11 +51,16 @@ public final class WaysAnswer {
                         snapshot.generation());
     }
 
-    /** Draws a tile, and adds the journeys around it to the given ones, which must be empty. */
-    static Answer draw(LakeSnapshot snapshot, Question.Ways question, Journeys journeys) {
+    /** A tile, and the number of stays and moves on and around it. */
+    public record DrawnTile(Answer answer, int journeys) {}
+
+    /** Draws a tile, even if it is stored. */
+    public static DrawnTile draw(LakeSnapshot snapshot, Question.Ways question) {
+        var journeys = new Journeys(snapshot.owner());
         TURNS.acquireUninterruptibly();
         try {
-            return TileBody.answer(tile(snapshot, question, journeys), snapshot.generation());
+            Answer answer = TileBody.answer(tile(snapshot, question, journeys), snapshot.generation());
+            return new DrawnTile(answer, journeys.count(Traffic.STREET) + journeys.count(Traffic.RAIL));
         } finally {
             TURNS.release();
         }

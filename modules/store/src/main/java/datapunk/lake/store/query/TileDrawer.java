@@ -1,15 +1,12 @@
-package datapunk.lake.store.query.ways;
+package datapunk.lake.store.query;
 
-import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
-import datapunk.lake.store.query.QuestionHandler;
-import datapunk.lake.store.query.scan.LakeSnapshot;
-import datapunk.lake.store.ways.Traffic;
+import datapunk.lake.store.query.ways.WaysAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Row;
@@ -39,8 +36,6 @@ public final class TileDrawer {
     /** The state of an account's routes for which tiles are drawn. */
     private record Job(Owner owner, UUID id) {}
 
-    private record DrawnTile(Answer answer, int journeys) {}
-
     /** The pause comes before each tile. */
     public TileDrawer(QuestionHandler snapshots, Writes writes, Supplier<Future<?>> pause) {
         this.snapshots = snapshots;
@@ -55,7 +50,7 @@ public final class TileDrawer {
 
     /** Does all jobs that are due. */
     public Future<?> drawDue() {
-        return writes.runWithoutBarrier(Sql.of(TileDrawer.class, "claim"), Tuple.tuple())
+        return writes.runWithoutBarrier(Sql.of(TileDrawer.class, "tile_job_claim"), Tuple.tuple())
                 .compose(rows -> {
                     if (rows.size() == 0) {
                         return Future.succeededFuture();
@@ -76,7 +71,7 @@ public final class TileDrawer {
     private Future<Boolean> drawFrom(Job job, int z, int x, int y) {
         var question = new Question.Ways(job.owner(), z, x, y, Period.ALWAYS, Optional.empty());
         return pause.get()
-                .compose(_ -> snapshots.read(job.owner(), snapshot -> draw(snapshot, question)))
+                .compose(_ -> snapshots.read(job.owner(), snapshot -> WaysAnswer.draw(snapshot, question)))
                 .compose(tile -> {
                     Tuple values = Tuple.of(
                             job.owner().shard(),
@@ -86,7 +81,7 @@ public final class TileDrawer {
                             y,
                             tile.answer().body().buffer(),
                             tile.answer().gzip());
-                    Future<Boolean> isCurrent = writes.runWithoutBarrier(Sql.of(TileDrawer.class, "store"), values)
+                    Future<Boolean> isCurrent = writes.runWithoutBarrier(Sql.of(TileDrawer.class, "tile_store"), values)
                             .map(rows -> rows.rowCount() > 0);
                     for (int child = 0; child < 4 && z < LAST_ZOOM && tile.journeys() >= MIN_JOURNEYS; child++) {
                         int column = (2 * x) + (child % 2);
@@ -96,11 +91,5 @@ public final class TileDrawer {
                     }
                     return isCurrent;
                 });
-    }
-
-    private static DrawnTile draw(LakeSnapshot snapshot, Question.Ways question) {
-        var journeys = new Journeys(snapshot.owner());
-        Answer answer = WaysAnswer.draw(snapshot, question, journeys);
-        return new DrawnTile(answer, journeys.count(Traffic.STREET) + journeys.count(Traffic.RAIL));
     }
 }
