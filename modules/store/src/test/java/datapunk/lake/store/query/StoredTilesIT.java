@@ -126,6 +126,16 @@ class StoredTilesIT {
     }
 
     @Test
+    void aJobWaitsUntilItIsDueUnlessTheClockWasSetBack() {
+        var drawer = new TileDrawer(handler, lake.writes, Future::succeededFuture);
+        run("insert into way_tile_job (shard_key, due) values (3, now() + '20 minutes')");
+        drawer.drawDue().await();
+        assertEquals(1, run("update way_tile_job set due = now() + '1 year' where shard_key = 3"));
+        drawer.drawDue().await();
+        assertEquals(1, run("delete from way_tile where shard_key = 3"));
+    }
+
+    @Test
     void aChangeWhileTilesAreDrawnEndsTheJobAndLeavesNoneOfThem() throws SQLException {
         importDays(DAYS + 2, DAYS + 3, WaysIT.WORK);
         var tiles = new AtomicInteger();

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /**
  * Keeps the nets of some busy tiles. A net is most of the work for such a tile, and it is the same for every period and
- * place. The key has a hash of the journeys, so an entry never becomes wrong.
+ * place. The key has a checksum of the journeys, so an entry never becomes wrong.
  */
 final class NetCache {
     /** A net of fewer journeys is built quickly. */
