@@ -18,7 +18,7 @@ public final class PackedTraces {
     private int at;
 
     /** Appends a trace. */
-    void add(Trace trace) {
+    public void add(Trace trace) {
         int needed = at + HEAD_BYTES + POSITION_BYTES * trace.size;
         if (needed > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(needed, 2 * bytes.length));
@@ -53,7 +53,7 @@ public final class PackedTraces {
     }
 
     /** All that was added. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return Arrays.copyOf(bytes, at);
     }
 

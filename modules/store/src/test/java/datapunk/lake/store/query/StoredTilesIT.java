@@ -2,6 +2,7 @@ package datapunk.lake.store.query;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.ResultMemory;
@@ -19,10 +20,12 @@ import datapunk.lake.store.query.ways.WaysAnswer;
 import io.vertx.core.Future;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +126,26 @@ class StoredTilesIT {
                 OWNER, List.of(new Correction.SetMode(start + 600_000, "ferry", Optional.empty(), Optional.empty()))));
         assertEquals(0, run("select from way_tile"));
         assertEquals(1, run("select from way_tile_job where due > now() + '15 minutes'"));
+    }
+
+    @Test
+    void aKeptNetReadsNoTracesAndFollowsImportsAndUndo() throws SQLException {
+        Question.Ways question = askHome(OWNER, ZOOM, Period.days(0, 30_000));
+        LongSupplier rows = () -> handler.read(
+                        OWNER, snapshot -> RowsRead.count(snapshot, () -> WaysAnswer.of(snapshot, question), "way"))
+                .await();
+        WaysAnswer.dropKeptNets();
+        assertTrue(rows.getAsLong() > rows.getAsLong());
+        assertEquals(
+                0,
+                lake.ask(askHome(new Owner(2), ZOOM, question.period())).body().size());
+
+        byte[] before = lake.ask(question).body().copy();
+        UUID outing = importDays(DAYS + 6, DAYS + 7, WaysIT.LAKE);
+        assertFalse(Arrays.equals(before, lake.ask(question).body().copy()));
+        lake.writer.undo(new Undo(OWNER, outing));
+        lake.updateIndex(OWNER);
+        assertArrayEquals(before, lake.ask(question).body().copy());
     }
 
     @Test

@@ -14,6 +14,7 @@ final class JourneySteps {
     private static final int GAP_BITS = 2;
     private static final int GAP_MASK = 3;
     private static final int ASCENDING = 4;
+    private static final int BYTES_PER_COURSE = 20;
     private static final int[] EMPTY = {};
 
     private final int width;
@@ -83,6 +84,12 @@ final class JourneySteps {
         }
         Guess guess = guesses.get(-cell - 1);
         return nodes.findAround(guess.x(), guess.y(), guess.doubt());
+    }
+
+    int estimateBytes() {
+        return courses.stream()
+                .mapToInt(course -> BYTES_PER_COURSE + (Integer.BYTES * course.length))
+                .sum();
     }
 
     int size() {

@@ -100,6 +100,11 @@ final class Links {
         return false;
     }
 
+    /** See {@link Pairs#trim}. */
+    void trim() {
+        pairs.trim();
+    }
+
     int size() {
         return pairs.size();
     }

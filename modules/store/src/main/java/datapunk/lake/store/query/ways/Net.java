@@ -18,6 +18,12 @@ final class Net {
     /** Who goes back at once after so many cells did not go there: a fix was nearer to the side street. */
     private static final double SPUR = 6;
 
+    /** The sizes of the arrays of nodes, links and bends. */
+    private static final int BYTES_PER_NODE = 40;
+
+    private static final int BYTES_PER_LINK = 36;
+    private static final int FIXED_BYTES = 30_000;
+
     private final JourneySteps steps;
     private final BitSet isLong = new BitSet();
     private final Nodes nodes;
@@ -56,6 +62,15 @@ final class Net {
         }
         bends = new Bends(nodes, links, use);
         nodes.trim();
+        links.trim();
+    }
+
+    int estimateBytes() {
+        return steps.estimateBytes()
+                + routes.estimateBytes()
+                + (BYTES_PER_NODE * nodes.size())
+                + (BYTES_PER_LINK * links.size())
+                + FIXED_BYTES;
     }
 
     /** See {@link Hues#isLong}. */

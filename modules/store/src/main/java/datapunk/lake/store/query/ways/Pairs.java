@@ -51,6 +51,13 @@ final class Pairs {
         return slot;
     }
 
+    /** Frees the memory that is needed only to add pairs. */
+    void trim() {
+        pairs = Arrays.copyOf(pairs, size);
+        table = new long[0];
+        numbers = new int[0];
+    }
+
     int size() {
         return size;
     }

@@ -57,6 +57,11 @@ final class Routes {
             }
             forget();
         }
+        route = Arrays.copyOf(route, size);
+    }
+
+    int estimateBytes() {
+        return Integer.BYTES * (from.length + route.length);
     }
 
     private void search(int start, int wanted) {

@@ -19,8 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /** Answers a tile with the ways of a life. */
 public final class WaysAnswer {
@@ -56,11 +56,19 @@ public final class WaysAnswer {
 
     /** Draws a tile, even if it is stored. */
     public static DrawnTile draw(LakeSnapshot snapshot, Question.Ways question) {
-        var journeys = new Journeys(snapshot.owner());
+        var journeys = new Journeys();
         TURNS.acquireUninterruptibly();
         try {
-            Answer answer = TileBody.answer(tile(snapshot, question, journeys), snapshot.generation());
-            return new DrawnTile(answer, journeys.count(Traffic.STREET) + journeys.count(Traffic.RAIL));
+            NetCache.Loan streets = borrow(snapshot, question, Traffic.STREET, journeys);
+            NetCache.Loan rails = borrow(snapshot, question, Traffic.RAIL, journeys);
+            byte[] tile = tile(
+                    snapshot,
+                    question,
+                    journeys,
+                    traffic -> (traffic == Traffic.STREET ? streets : rails).findOrBuildNet());
+            streets.giveBack();
+            rails.giveBack();
+            return new DrawnTile(TileBody.answer(tile, snapshot.generation()), journeys.size());
         } finally {
             TURNS.release();
         }
@@ -71,27 +79,36 @@ public final class WaysAnswer {
         WaysTile.NETS.clear();
     }
 
-    private static byte[] tile(LakeSnapshot snapshot, Question.Ways question, Journeys journeys) {
+    private static NetCache.Loan borrow(LakeSnapshot snapshot, Question.Ways question, Traffic traffic, Journeys into) {
+        Sheet sheet = Sheet.of(traffic, question.z(), question.x(), question.y());
+        List<Integer> cells = cells(sheet);
+        String version = snapshot.rows(
+                        "ways_version", traffic.ordinal(), sheet.detail().zoom(), LakeSnapshot.ints(cells))
+                .getFirst()
+                .getString(0);
+        NetCache.Loan loan = WaysTile.NETS.borrow(
+                new NetCache.Key(snapshot.owner(), sheet, traffic, version),
+                () -> readPacks(snapshot, traffic, sheet.detail(), cells));
+        loan.briefs().forEach(pack -> into.add(traffic, pack, _ -> true));
+        return loan;
+    }
+
+    private static byte[] tile(
+            LakeSnapshot snapshot, Question.Ways question, Journeys journeys, Function<Traffic, Net> netOf) {
         int z = question.z();
         int x = question.x();
         int y = question.y();
         var selection = new Selection(question.period(), question.place().map(PlaceId::cell));
-        Sheet streets = Sheet.of(Traffic.STREET, z, x, y);
-        Sheet rails = Sheet.of(Traffic.RAIL, z, x, y);
-        Supplier<List<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
-        Supplier<List<Row>> onRails = begin(snapshot, Traffic.RAIL, rails.detail(), cells(rails));
-        add(journeys, Traffic.STREET, streets, onStreets.get());
-        add(journeys, Traffic.RAIL, rails, onRails.get());
-        if (journeys.isEmpty() && z > LAST_WITH_PLANES) {
+        if (journeys.size() == 0 && z > LAST_WITH_PLANES) {
             return new byte[0];
         }
-        long count = journeys.count(Traffic.STREET) + journeys.count(Traffic.RAIL);
+        long count = journeys.size();
         snapshot.memory()
                 .add(Math.min(count * BYTES_PER_JOURNEY, snapshot.memory().remaining() / 3));
         journeys.sort();
         var hues = new Hues(towns(snapshot));
         var tile = new WaysTile(z, x, y, hues);
-        tile.draw(journeys, selection);
+        tile.draw(journeys, selection, netOf);
         if (z <= LAST_WITH_PLANES) {
             tile.draw(flights(snapshot, hues, selection));
         }
@@ -109,24 +126,16 @@ public final class WaysAnswer {
                 sheet.top() + sheet.width() << shift);
     }
 
-    private static void add(Journeys journeys, Traffic traffic, Sheet sheet, List<Row> rows) {
-        var trail = new Trail(sheet);
-        for (Row row : rows) {
-            journeys.add(traffic, LakeSnapshot.bytes(row, 0), trail::touches);
-        }
-    }
-
-    private static Supplier<List<Row>> begin(
-            LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
-        return snapshot.begin("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells));
+    private static List<byte[]> readPacks(LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
+        return snapshot.rows("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells)).stream()
+                .map(row -> LakeSnapshot.bytes(row, 0))
+                .toList();
     }
 
     private static Flights flights(LakeSnapshot snapshot, Hues hues, Selection selection) {
-        var journeys = new Journeys(snapshot.owner());
-        for (Row row : begin(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))
-                .get()) {
-            journeys.add(Traffic.AIR, LakeSnapshot.bytes(row, 0), _ -> true);
-        }
+        var journeys = new Journeys();
+        readPacks(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))
+                .forEach(pack -> journeys.add(Traffic.AIR, pack, _ -> true));
         journeys.sort();
         var flights = new Flights(hues);
         journeys.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));

@@ -7,6 +7,7 @@ import datapunk.lake.timeline.move.TravelMode;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Draws a tile: the ways of a life, and on how many days somebody was where. */
 final class WaysTile {
@@ -29,29 +30,26 @@ final class WaysTile {
     }
 
     /** A net, who went along it, and what it covers. */
-    private record Gathered(Sheet sheet, Net net, Tally tally, LinkSquares squares, Runnable giveBack) {
+    private record Gathered(Sheet sheet, Net net, Tally tally, LinkSquares squares) {
         void draw(Hues hues, TileLayer layer) {
             new Lines(sheet, net, tally, hues).draw(layer);
-            giveBack.run();
         }
     }
 
-    private Gathered gather(Traffic traffic, Journeys journeys) {
+    private Gathered gather(Traffic traffic, Net net) {
         Sheet sheet = Sheet.of(traffic, z, x, y);
-        NetCache.Loan loan = NETS.borrow(sheet, traffic, journeys);
-        Net net = loan.net();
-        return new Gathered(sheet, net, new Tally(net.links().size()), new LinkSquares(sheet, net), loan.giveBack());
+        return new Gathered(sheet, net, new Tally(net.links().size()), new LinkSquares(sheet, net));
     }
 
-    /** Draws journeys on land and water. */
-    void draw(Journeys journeys, Selection selection) {
+    /** Draws journeys on land and water along their nets. Moves need no positions. */
+    void draw(Journeys journeys, Selection selection, Function<Traffic, Net> netOf) {
         var squares = new DaySquares(z);
         Map<Traffic, Gathered> nets = new EnumMap<>(Traffic.class);
         journeys.visitBriefly(selection, (trace, index) -> {
             if (trace.isStay()) {
                 squares.add(square(trace, squares), selection.firstDay(trace), selection.lastDay(trace));
             } else {
-                Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, journeys));
+                Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, netOf.apply(t)));
                 count(net, trace, index, squares);
             }
         });

@@ -83,9 +83,9 @@ class KeptNetsIT {
     }
 
     private Net useNet() {
-        NetCache.Loan loan =
-                WaysTile.NETS.borrow(Sheet.of(Traffic.STREET, ZOOM, X, Y), Traffic.STREET, life.journeys(ZOOM, X, Y));
-        loan.giveBack().run();
-        return loan.net();
+        NetCache.Loan loan = life.borrow(WaysTile.NETS, Traffic.STREET, ZOOM, X, Y);
+        Net net = loan.findOrBuildNet();
+        loan.giveBack();
+        return net;
     }
 }

@@ -13,7 +13,9 @@ import datapunk.lake.timeline.move.Path;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /**
@@ -31,6 +33,9 @@ final class MadeUpLife {
     private static final long START = 1_550_000_000_000L / Fix.DAY * Fix.DAY;
 
     private final Random noise = new Random(7);
+    final NetCache nets = new NetCache();
+    int packsRead;
+
     private final List<Stay> stays = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
     private long now = START;
@@ -124,23 +129,30 @@ final class MadeUpLife {
                 new Hues.Town(-9.1, 38.7, 1000, () -> 5),
                 new Hues.Town(6, 52.1, 10, () -> 8)));
         var tile = new WaysTile(z, x, y, hues);
-        tile.draw(journeys(z, x, y), selection);
+        var journeys = new Journeys();
+        Map<Traffic, NetCache.Loan> loans = new EnumMap<>(Traffic.class);
+        for (Traffic traffic : List.of(Traffic.STREET, Traffic.RAIL)) {
+            loans.put(traffic, borrow(nets, traffic, z, x, y));
+            loans.get(traffic).briefs().forEach(pack -> journeys.add(traffic, pack, _ -> true));
+        }
+        journeys.sort();
+        tile.draw(journeys, selection, traffic -> loans.get(traffic).findOrBuildNet());
+        loans.values().forEach(NetCache.Loan::giveBack);
         var flights = new Flights(hues);
-        var planes = new Journeys(KnownLake.OWNER);
+        var planes = new Journeys();
         planes.add(Traffic.AIR, TestTraces.pack(Traffic.AIR, Detail.FINEST, stays, moves), _ -> true);
         planes.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));
         tile.draw(flights);
         return tile.bytes();
     }
 
-    Journeys journeys(int z, int x, int y) {
-        var journeys = new Journeys(KnownLake.OWNER);
-        for (Traffic traffic : new Traffic[] {Traffic.STREET, Traffic.RAIL}) {
-            Detail detail = Sheet.of(traffic, z, x, y).detail();
-            journeys.add(traffic, TestTraces.pack(traffic, detail, stays, moves), _ -> true);
-        }
-        journeys.sort();
-        return journeys;
+    NetCache.Loan borrow(NetCache cache, Traffic traffic, int z, int x, int y) {
+        Sheet sheet = Sheet.of(traffic, z, x, y);
+        return cache.borrow(
+                new NetCache.Key(KnownLake.OWNER, sheet, traffic, stays.size() + " " + moves.size()), () -> {
+                    packsRead++;
+                    return List.of(TestTraces.pack(traffic, sheet.detail(), stays, moves));
+                });
     }
 
     /** Where a line crosses another one that goes from north to south. @param metres from the north @param n journeys */

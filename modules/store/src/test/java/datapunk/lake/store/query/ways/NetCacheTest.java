@@ -5,20 +5,16 @@ import static datapunk.lake.store.query.ways.MadeUpLife.Y;
 import static datapunk.lake.store.query.ways.MadeUpLife.ZOOM;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.model.Owner;
 import datapunk.lake.store.ways.Traffic;
 import datapunk.lake.timeline.move.TravelMode;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NetCacheTest {
-    private static final Sheet SHEET = Sheet.of(Traffic.STREET, ZOOM, X, Y);
 
     private final MadeUpLife life = new MadeUpLife();
     private final NetCache cache = new NetCache();
@@ -30,53 +26,56 @@ class NetCacheTest {
     }
 
     private NetCache.Loan borrow() {
-        return cache.borrow(SHEET, Traffic.STREET, life.journeys(ZOOM, X, Y));
+        NetCache.Loan loan = life.borrow(cache, Traffic.STREET, ZOOM, X, Y);
+        loan.findOrBuildNet();
+        return loan;
     }
 
     @Test
     void aNetIsLentToOneThreadAtATimeAndOnlyForTheSameJourneys() {
         commute(600);
         NetCache.Loan first = borrow();
-        first.giveBack().run();
+        first.giveBack();
 
-        assertSame(first.net(), borrow().net());
-        assertNotSame(first.net(), borrow().net());
-        first.giveBack().run();
+        assertSame(first.findOrBuildNet(), borrow().findOrBuildNet());
+        assertNotSame(first.findOrBuildNet(), borrow().findOrBuildNet());
+        first.giveBack();
         commute(1);
-        assertNotSame(first.net(), borrow().net());
+        assertNotSame(first.findOrBuildNet(), borrow().findOrBuildNet());
     }
 
     @Test
     void clearingDropsKeptNetsAndThoseOnLoan() {
         commute(600);
         NetCache.Loan kept = borrow();
-        kept.giveBack().run();
+        kept.giveBack();
         cache.clear();
         NetCache.Loan lent = borrow();
         cache.clear();
-        lent.giveBack().run();
+        lent.giveBack();
 
-        assertNotSame(kept.net(), lent.net());
-        assertNotSame(lent.net(), borrow().net());
+        assertNotSame(kept.findOrBuildNet(), lent.findOrBuildNet());
+        assertNotSame(lent.findOrBuildNet(), borrow().findOrBuildNet());
     }
 
     @Test
-    void aTileUnpacksEachPositionOnceMoreForANewNetAndNotAtAllForAKeptOne() {
-        commute(602);
-        WaysTile.NETS.clear();
-        for (int passes : new int[] {2, 1}) {
-            Journeys journeys = life.journeys(ZOOM, X, Y);
-            long positions = journeys.countDecoded();
-            new WaysTile(ZOOM, X, Y, new Hues(List.of())).draw(journeys, Selection.ALL);
-            assertEquals(passes, (double) journeys.countDecoded() / positions, 0.2);
+    void aWholeScreenOfTilesReadsItsTracesOnce() {
+        commute(600);
+        for (int i = 0; i < 60; i++) {
+            NetCache.Loan loan = life.borrow(cache, Traffic.STREET, ZOOM, X + (i % 5), Y + (i % 4));
+            loan.findOrBuildNet();
+            loan.giveBack();
         }
+        assertEquals(20, life.packsRead);
     }
 
     @Test
-    void anotherAccountNeverGetsTheSameNet() {
-        assertNotEquals(
-                new Journeys(new Owner(1)).identify(Traffic.STREET),
-                new Journeys(new Owner(2)).identify(Traffic.STREET));
+    void aNetIsBuiltForAnEntryThatWasKeptWithoutOne() {
+        commute(600);
+        byte[] expected = life.tile(ZOOM, X, Y);
+        life.nets.clear();
+        life.tile(ZOOM, X, Y, new Selection(new Period(life.now(), Long.MAX_VALUE), Optional.empty()));
+        assertArrayEquals(expected, life.tile(ZOOM, X, Y));
     }
 
     @Test
