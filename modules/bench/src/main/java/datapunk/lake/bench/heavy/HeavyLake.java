@@ -7,6 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,23 @@ public final class HeavyLake implements AutoCloseable {
     long findPostgres() throws IOException {
         return Long.parseLong(Files.readAllLines(folder.resolve("data/postgres/postgres/data/postmaster.pid"))
                 .getFirst());
+    }
+
+    /** Writes the routes again without changing them, so that no net in the server's memory matches their version. */
+    void outdateNets() throws IOException {
+        Path postgres = folder.resolve("data/postgres/postgres");
+        String url = "jdbc:postgresql://127.0.0.1:"
+                + Files.readString(postgres.resolve("port")).strip() + "/lake";
+        try (Connection connection = DriverManager.getConnection(
+                        url,
+                        "lake",
+                        Files.readString(postgres.resolve("secret")).strip());
+                Statement statement = connection.createStatement()) {
+            statement.execute("update way set month = month");
+            statement.execute("vacuum way");
+        } catch (SQLException e) {
+            throw new IOException(e);
+        }
     }
 
     /** Waits until the timeline and all indexes are up to date. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Records the requests of pages in a browser, and sends them again to the same lake while its result cache is empty. */
@@ -27,6 +28,9 @@ final class PageReplay {
     /** This is longer than the shortest time to live that the cache accepts. */
     private static final long EXPIRY_NANOS = 1_050_000_000;
 
+    private static final Pattern FILTERED_TILE = Pattern.compile("/api/ways/[\\d/]+\\.mvt\\?");
+
+    private final HeavyLake heavy;
     private final LakeProcess lake;
     private final long postgres;
     private final Map<HeavyPage, JsonArray> waves = new HashMap<>();
@@ -40,6 +44,7 @@ final class PageReplay {
 
     /** The cache stays changed until a restart. */
     PageReplay(HeavyLake heavy, List<HeavyPage> pages) throws IOException, InterruptedException {
+        this.heavy = heavy;
         lake = heavy.process();
         postgres = heavy.findPostgres();
         Map<HeavyPage, String> addresses = new LinkedHashMap<>();
@@ -61,6 +66,19 @@ final class PageReplay {
     /** Whether the lake has a page, and opening it sends any request. */
     boolean hasRequests(HeavyPage page) {
         return !waves.getOrDefault(page, JsonArray.of()).isEmpty();
+    }
+
+    /** Whether a page has route tiles of a period or place, whose nets the server keeps in memory. */
+    boolean usesNets(HeavyPage page) {
+        return hasRequests(page)
+                && FILTERED_TILE.matcher(String.valueOf(waves.get(page))).find();
+    }
+
+    /** Opens a page as on first use, when its nets have yet to be built. */
+    Opening openWithoutNets(HeavyPage page) throws IOException, InterruptedException {
+        heavy.outdateNets();
+        usingCache.add(page);
+        return open(page);
     }
 
     /** A page that finds anything in the cache is opened again, and from then on only after all results have expired. */

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -42,6 +43,7 @@ public final class PageTimings {
     private final Consumer<String> out;
     private final Map<Role, PageReplay> replays = new EnumMap<>(Role.class);
     private final List<Sample> samples = new ArrayList<>();
+    private final List<Sample> withoutNets = new ArrayList<>();
 
     /** Selects the pages whose name matches, such as {@code page:#/mail}. Progress and a table go to the consumer. */
     public PageTimings(Pattern only, Consumer<String> out) {
@@ -81,13 +83,24 @@ public final class PageTimings {
                 samples.clear();
             }
         }
-        out.accept("      ms baseline    tenth   CPU ms   growth  page (* counts for page_growth)");
+        openWithoutNets(Objects.requireNonNull(replays.get(Role.FULL)));
+        out.accept("      ms baseline    tenth   CPU ms   growth  no nets  page (* counts for page_growth)");
         List<JsonObject> rows = pages.stream()
                 .filter(page -> !select(Role.FULL, page).isEmpty())
                 .map(this::describe)
                 .toList();
         rows.forEach(this::print);
         return summarise(rows).put("pages", rows);
+    }
+
+    private void openWithoutNets(PageReplay replay) throws IOException, InterruptedException {
+        for (int round = 0; round < ROUNDS; round++) {
+            for (HeavyPage page : pages) {
+                if (replay.usesNets(page)) {
+                    withoutNets.add(new Sample(Role.FULL, page, replay.openWithoutNets(page)));
+                }
+            }
+        }
     }
 
     private JsonObject summarise(List<JsonObject> rows) {
@@ -132,6 +145,14 @@ public final class PageTimings {
                                         .toList());
             }
         }
+        List<Sample> firstUses = withoutNets.stream()
+                .filter(sample -> sample.page().equals(page))
+                .toList();
+        if (!firstUses.isEmpty()) {
+            row.put(
+                    "without_nets_ms",
+                    findPercentile(firstUses, sample -> sample.opening().millis(), 50));
+        }
         if (row.containsKey("tenth_cpu_ms")) {
             row.put("growth", Math.round(100 * row.getDouble("cpu_ms") / row.getDouble("tenth_cpu_ms")) / 100.0);
         }
@@ -155,7 +176,7 @@ public final class PageTimings {
     }
 
     private void print(JsonObject row) {
-        String figures = Stream.of("ms", "baseline_ms", "tenth_ms", "cpu_ms", "growth")
+        String figures = Stream.of("ms", "baseline_ms", "tenth_ms", "cpu_ms", "growth", "without_nets_ms")
                 .map(name -> "%8s ".formatted(row.getValue(name, "")))
                 .collect(Collectors.joining());
         out.accept(figures + " " + row.getString("page") + (row.getBoolean("bounded") ? " *" : ""));
