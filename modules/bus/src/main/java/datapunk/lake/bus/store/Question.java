@@ -270,15 +270,17 @@ public interface Question extends BusMessage {
     }
 
     /**
-     * The timeline around a period, without paths and sources. It has these arrays of arrays, in order of time:
-     * {@code days} (epoch day, start, end, zone), {@code stays} (start, end, site, whether it counts for its country),
+     * The timeline around a period, without paths and sources. It has these tables, in order of time:
+     * {@code days} (epoch day, start, end, zone), {@code stays} (start, end, site, 1 if it counts for its country),
      * {@code moves} (start, end, first site, last site, mode, metres) and {@code nights} (epoch day of the morning,
-     * site). A site is -1 or an index into {@code sites} (longitude and latitude in 1e-7 degrees, place ID, name).
+     * site). Each is the Base64 of its 64-bit numbers, row by row. Zones and modes are indexes into {@code words}. A
+     * site is -1 or an index into {@code sites} (longitude and latitude in 1e-7 degrees, place ID, name).
      * {@code earlier} and {@code later} say whether the timeline goes on beyond them.
      *
-     * @param withMoves whether to fill {@code moves}, the largest of the arrays
+     * @param withMoves whether to fill {@code moves}, the largest of the tables
+     * @param withNights whether to fill {@code nights}
      */
-    record Outline(Owner owner, Period period, boolean withMoves) implements Question {
+    record Outline(Owner owner, Period period, boolean withMoves, boolean withNights) implements Question {
         @Override
         public Scope scope() {
             return LifePart.SCOPE;

@@ -54,9 +54,10 @@ public final class FactScan {
                 query.from().map(day -> (day.toEpochDay() - 1) * Fix.DAY).orElse(Long.MIN_VALUE),
                 query.to().map(day -> (day.toEpochDay() + 2) * Fix.DAY).orElse(Long.MAX_VALUE));
         boolean needsMoves = query.subject() == Subject.MOVES || query.operation() == Operation.AT;
+        boolean needsNights = query.subject() == Subject.SLEEP || hasMeasure(Measure.NIGHTS);
         timeline = new TimelineOutline(
                 data.allows(KindGroup.PLACES)
-                        ? data.read(new Question.Outline(data.asker().owner(), around, needsMoves))
+                        ? data.read(new Question.Outline(data.asker().owner(), around, needsMoves, needsNights))
                         : JsonObject.of(),
                 data.asker().zone());
         recorded = rules.group() == KindGroup.PLACES ? timeline.recorded : new RecordedDays();
@@ -105,7 +106,7 @@ public final class FactScan {
     private boolean isAtPlace(LocalDate day) {
         long start = timeline.findStart(day);
         return place.sites().test(timeline.locate(start), day)
-                || timeline.stays.subMap(start, Math.max(start, timeline.findStart(day.plusDays(1)))).values().stream()
+                || timeline.stays.listBetween(start, timeline.findStart(day.plusDays(1))).stream()
                         .anyMatch(stay -> place.sites().test(stay.site(), day));
     }
 

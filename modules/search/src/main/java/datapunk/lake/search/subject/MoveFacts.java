@@ -101,16 +101,12 @@ final class MoveFacts {
     }
 
     private static Site findOrigin(FactScan scan, TimelineOutline.Move move) {
-        var before = scan.timeline.stays.floorEntry(move.start());
-        return before != null && move.start() - before.getValue().end() <= MAX_TRANSFER
-                ? before.getValue().site()
-                : move.from();
+        var before = scan.timeline.stays.findUntil(move.start());
+        return before != null && move.start() - before.end() <= MAX_TRANSFER ? before.site() : move.from();
     }
 
     private static Site findDestination(FactScan scan, TimelineOutline.Move move) {
-        var after = scan.timeline.stays.ceilingEntry(move.end());
-        return after != null && after.getKey() - move.end() <= MAX_TRANSFER
-                ? after.getValue().site()
-                : move.to();
+        var after = scan.timeline.stays.findFrom(move.end());
+        return after != null && after.start() - move.end() <= MAX_TRANSFER ? after.site() : move.to();
     }
 }

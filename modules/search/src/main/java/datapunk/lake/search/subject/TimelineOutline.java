@@ -5,34 +5,36 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.search.index.DerivedRecords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Where the user was, and on which local day, from a {@link Question.Outline}. */
 public final class TimelineOutline {
     /** Between two stays in one area, the user is taken to have remained in it for at most this long. */
     static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
-    final NavigableMap<Long, Stay> stays = new TreeMap<>();
+    final TimeIndex<Stay> stays = new TimeIndex<>();
 
     /** It is only filled for questions about moves, or about where the user was at some time. */
-    final NavigableMap<Long, Move> moves = new TreeMap<>();
+    final TimeIndex<Move> moves = new TimeIndex<>();
 
-    /** Where each night was spent, by the day of its evening. */
+    /** Where each night was spent, by the day of its evening. It is only filled for questions about nights or sleep. */
     final Map<LocalDate, Site> nights = new HashMap<>();
 
     final RecordedDays recorded = new RecordedDays();
 
-    private final NavigableMap<Long, Day> byStart = new TreeMap<>();
+    private final TimeIndex<Day> byStart = new TimeIndex<>();
     private final Map<LocalDate, Day> byDate = new HashMap<>();
     private final ZoneId fallback;
 
@@ -54,31 +56,45 @@ public final class TimelineOutline {
                     site.getString(3),
                     localities.computeIfAbsent(cell, Gazetteer.load()::localityOfCell)));
         }
-        for (JsonArray values : CallerData.listArrays(json, "days")) {
+        JsonArray words = json.getJsonArray("words", JsonArray.of());
+        readDays(decode(json, "days"), words);
+        recorded.extend(json.getBoolean("earlier", false), json.getBoolean("later", false));
+        Function<LongBuffer, Site> site = table -> sites.get(((int) table.get()) + 1);
+        for (LongBuffer table = decode(json, "stays"); table.hasRemaining(); ) {
+            var stay = new Stay(table.get(), table.get(), site.apply(table), table.get() == 1);
+            stays.add(stay.start(), stay);
+        }
+        for (LongBuffer table = decode(json, "moves"); table.hasRemaining(); ) {
+            var move = new Move(
+                    table.get(),
+                    table.get(),
+                    site.apply(table),
+                    site.apply(table),
+                    words.getString((int) table.get()),
+                    (double) table.get());
+            moves.add(move.start(), move);
+        }
+        for (LongBuffer table = decode(json, "nights"); table.hasRemaining(); ) {
+            nights.put(LocalDate.ofEpochDay(table.get() - 1), site.apply(table));
+        }
+    }
+
+    private static LongBuffer decode(JsonObject json, String table) {
+        return ByteBuffer.wrap(Base64.getDecoder().decode(json.getString(table, "")))
+                .asLongBuffer();
+    }
+
+    private void readDays(LongBuffer table, JsonArray words) {
+        Map<String, ZoneId> zones = new HashMap<>();
+        while (table.hasRemaining()) {
             var day = new Day(
-                    LocalDate.ofEpochDay(values.getLong(0)),
-                    values.getLong(1),
-                    values.getLong(2),
-                    ZoneId.of(values.getString(3)));
-            byStart.put(day.start(), day);
+                    LocalDate.ofEpochDay(table.get()),
+                    table.get(),
+                    table.get(),
+                    zones.computeIfAbsent(words.getString((int) table.get()), ZoneId::of));
+            byStart.add(day.start(), day);
             byDate.put(day.date(), day);
             recorded.add(day.date());
-        }
-        recorded.extend(json.getBoolean("earlier", false), json.getBoolean("later", false));
-        for (JsonArray stay : CallerData.listArrays(json, "stays")) {
-            stays.putIfAbsent(
-                    stay.getLong(0),
-                    new Stay(stay.getLong(0), stay.getLong(1), sites.get(stay.getInteger(2) + 1), stay.getBoolean(3)));
-        }
-        for (JsonArray move : CallerData.listArrays(json, "moves")) {
-            Site from = sites.get(move.getInteger(2) + 1);
-            Site to = sites.get(move.getInteger(3) + 1);
-            moves.put(
-                    move.getLong(0),
-                    new Move(move.getLong(0), move.getLong(1), from, to, move.getString(4), move.getDouble(5)));
-        }
-        for (JsonArray night : CallerData.listArrays(json, "nights")) {
-            nights.put(LocalDate.ofEpochDay(night.getLong(0) - 1), sites.get(night.getInteger(1) + 1));
         }
     }
 
@@ -115,28 +131,22 @@ public final class TimelineOutline {
 
     /** Finds the place of the stay at an instant, or else what the stays before and after it have in common. */
     Site locate(long time) {
-        Map.Entry<Long, Stay> before = stays.floorEntry(time);
-        if (before != null && time <= before.getValue().end()) {
-            return before.getValue().site();
+        Stay before = stays.findUntil(time);
+        if (before != null && time <= before.end()) {
+            return before.site();
         }
-        Map.Entry<Long, Stay> after = stays.higherEntry(time);
-        return before == null
-                        || after == null
-                        || after.getKey() - before.getValue().end() > MAX_GAP
+        Stay after = stays.findFrom(time + 1);
+        return before == null || after == null || after.start() - before.end() > MAX_GAP
                 ? Site.UNKNOWN
-                : before.getValue().site().widenTo(after.getValue().site());
+                : before.site().widenTo(after.site());
     }
 
     boolean isFlying(long time) {
-        Map.Entry<Long, Move> move = moves.lowerEntry(time);
-        return move != null
-                && time < move.getValue().end()
-                && move.getValue().mode().equals("plane");
+        Move move = moves.findUntil(time - 1);
+        return move != null && time < move.end() && move.mode().equals("plane");
     }
 
     private Optional<Day> findKnownDay(long time) {
-        return Optional.ofNullable(byStart.floorEntry(time))
-                .map(Map.Entry::getValue)
-                .filter(day -> time < day.end());
+        return Optional.ofNullable(byStart.findUntil(time)).filter(day -> time < day.end());
     }
 }

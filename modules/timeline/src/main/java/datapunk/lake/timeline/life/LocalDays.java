@@ -49,18 +49,21 @@ public final class LocalDays {
     private static void add(List<LocalDay> days, Span span, long covered) {
         ZoneId zone = span.zone();
         LocalDate date = date(span.start(), zone);
-        if (!days.isEmpty() && !date.isAfter(days.getLast().date())) {
-            date = days.getLast().date().plusDays(1);
-            endLast(days, startOfDay(date, zone));
+        boolean followsLast = !days.isEmpty() && !date.isAfter(days.getLast().date());
+        date = followsLast ? days.getLast().date().plusDays(1) : date;
+        long midnight = startOfDay(date, zone);
+        if (followsLast) {
+            endLast(days, midnight);
         }
-        for (; startOfDay(date, zone) < span.end(); date = date.plusDays(1)) {
-            long start = Math.max(startOfDay(date, zone), Math.min(covered, span.start()));
+        for (; midnight < span.end(); date = date.plusDays(1)) {
+            long start = Math.max(midnight, Math.min(covered, span.start()));
+            midnight = startOfDay(date.plusDays(1), zone);
             if (!days.isEmpty()
                     && (start < days.getLast().end()
                             || days.getLast().date().plusDays(1).equals(date))) {
                 endLast(days, start);
             }
-            days.add(new LocalDay(date, start, startOfDay(date.plusDays(1), zone), zone, List.of()));
+            days.add(new LocalDay(date, start, midnight, zone, List.of()));
         }
     }
 

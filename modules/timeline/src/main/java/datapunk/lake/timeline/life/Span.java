@@ -27,20 +27,27 @@ record Span(long start, long end, ZoneId zone, long inZoneUntil) {
             for (; next < stays.size() && stays.get(next).start() <= move.start(); next++) {
                 spans.add(of(stays.get(next), localities));
             }
-            Optional<Position> from = Position.startOf(move);
-            Optional<Span> before = spans.isEmpty() ? Optional.empty() : Optional.of(spans.getLast());
-            Optional<Stay> after = next < stays.size() ? Optional.of(stays.get(next)) : Optional.empty();
-            Optional<ZoneId> own = from.flatMap(localities::zoneOnLand);
-            ZoneId zone = own.or(() -> before.filter(span -> !Gap.isBetween(span.end, move.start()))
-                            .map(Span::zone))
-                    .or(() -> from.map(localities::zone))
-                    .or(() -> before.map(Span::zone))
-                    .or(() -> after.map(localities::zone))
-                    .orElseGet(() -> ZoneId.of("UTC"));
-            spans.add(new Span(move.start(), move.end(), zone, own.isPresent() ? move.start() + 1 : Long.MIN_VALUE));
+            Optional<ZoneId> own = Position.startOf(move).flatMap(localities::zoneOnLand);
+            spans.add(
+                    own.isPresent()
+                            ? new Span(move.start(), move.end(), own.get(), move.start() + 1)
+                            : new Span(
+                                    move.start(),
+                                    move.end(),
+                                    inferZone(move, spans, stays.subList(next, stays.size()), localities),
+                                    Long.MIN_VALUE));
         }
         stays.subList(next, stays.size()).forEach(stay -> spans.add(of(stay, localities)));
         return spans;
+    }
+
+    private static ZoneId inferZone(Move move, List<Span> earlier, List<Stay> later, Localities localities) {
+        Optional<Span> before = earlier.isEmpty() ? Optional.empty() : Optional.of(earlier.getLast());
+        return before.filter(span -> !Gap.isBetween(span.end, move.start()))
+                .map(Span::zone)
+                .or(() -> Position.startOf(move).map(localities::zone))
+                .or(() -> before.map(Span::zone))
+                .orElseGet(() -> later.isEmpty() ? ZoneId.of("UTC") : localities.zone(later.getFirst()));
     }
 
     private static Span of(Stay stay, Localities localities) {

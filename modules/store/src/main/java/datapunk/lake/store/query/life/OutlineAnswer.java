@@ -18,15 +18,13 @@ import datapunk.lake.timeline.life.Position;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
 import java.io.IOException;
-import java.util.Collection;
-import java.util.Comparator;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,10 +32,11 @@ import java.util.stream.Stream;
 public final class OutlineAnswer {
     private final Map<Position, Integer> sites = new LinkedHashMap<>();
 
-    private final boolean withMoves;
+    private final Map<String, Integer> words = new LinkedHashMap<>();
+    private final Question.Outline question;
 
-    private OutlineAnswer(boolean withMoves) {
-        this.withMoves = withMoves;
+    private OutlineAnswer(Question.Outline question) {
+        this.question = question;
     }
 
     /** Writes the outline. The ends of journeys that count for a country are among the stays. */
@@ -50,7 +49,7 @@ public final class OutlineAnswer {
                 .forEach(row ->
                         names.put(new Position(row.getInteger("lon"), row.getInteger("lat")), row.getString("name")));
         return JsonAnswer.of(snapshot, out -> {
-            new OutlineAnswer(question.withMoves()).writeTimeline(out, stays, moves, names);
+            new OutlineAnswer(question).writeTimeline(out, stays, moves, names);
             out.writeBooleanField("earlier", hasTimeline(snapshot, new Period(Long.MIN_VALUE, around.from())));
             out.writeBooleanField("later", hasTimeline(snapshot, new Period(around.to(), Long.MAX_VALUE)));
         });
@@ -60,56 +59,69 @@ public final class OutlineAnswer {
             throws IOException {
         var localities = new Localities(Gazetteer.load());
         List<LocalDay> days = LocalDays.of(stays, moves, localities);
-        Set<Stay> counted = new LinkedHashSet<>(Countries.counted(stays, moves));
-        List<Stay> all = Stream.concat(stays.stream(), counted.stream())
-                .distinct()
-                .sorted(Comparator.comparingLong(Stay::start))
-                .toList();
-        writeTuples(
-                out,
-                "days",
-                days,
-                day -> List.of(
-                        day.date().toEpochDay(),
-                        day.start(),
-                        day.end(),
-                        day.zone().getId()));
-        writeTuples(
-                out,
-                "stays",
-                all,
-                stay -> List.of(stay.start(), stay.end(), addSite(stay.lon(), stay.lat()), counted.contains(stay)));
-        writeTuples(out, "moves", withMoves ? moves : List.<Move>of(), move -> {
+        writeTable(out, "days", days, day -> new long[] {
+            day.date().toEpochDay(), day.start(), day.end(), addWord(day.zone().getId())
+        });
+        writeTable(out, "stays", mergeStays(stays, Countries.counted(stays, moves)), Function.identity());
+        writeTable(out, "moves", question.withMoves() ? moves : List.<Move>of(), move -> {
             int[] path = move.path().lonLats();
             int from = path.length < 2 ? -1 : addSite(path[0], path[1]);
             int to = path.length < 2 ? -1 : addSite(path[path.length - 2], path[path.length - 1]);
-            return List.of(move.start(), move.end(), from, to, move.mode().code(), move.metres());
+            return new long[] {
+                move.start(), move.end(), from, to, addWord(move.mode().code()), move.metres()
+            };
         });
-        writeTuples(
-                out,
-                "nights",
-                Night.of(days, stays, moves, localities),
-                night -> List.of(
-                        night.date().toEpochDay(),
-                        addSite(night.stay().lon(), night.stay().lat())));
-        writeTuples(out, "sites", sites.keySet(), site -> {
-            String id = names.containsKey(site) ? PlaceId.of(site.lon(), site.lat()) : "";
-            return List.of(site.lon(), site.lat(), id, names.getOrDefault(site, ""));
+        List<Night> nights = question.withNights() ? Night.of(days, stays, moves, localities) : List.of();
+        writeTable(out, "nights", nights, night -> new long[] {
+            night.date().toEpochDay(), addSite(night.stay().lon(), night.stay().lat())
         });
-    }
-
-    /** Writes a field with one array of numbers, texts and flags for each element. */
-    private static <T> void writeTuples(
-            JsonGenerator out, String name, Collection<T> elements, Function<T, List<?>> tuple) throws IOException {
-        out.writeArrayFieldStart(name);
-        for (T element : elements) {
+        out.writeFieldName("words");
+        out.writeArray(words.keySet().toArray(String[]::new), 0, words.size());
+        out.writeArrayFieldStart("sites");
+        for (Position site : sites.keySet()) {
             out.writeStartArray();
-            for (Object value : tuple.apply(element)) {
-                out.writeObject(value);
-            }
+            out.writeNumber(site.lon());
+            out.writeNumber(site.lat());
+            out.writeString(names.containsKey(site) ? PlaceId.of(site.lon(), site.lat()) : "");
+            out.writeString(names.getOrDefault(site, ""));
             out.writeEndArray();
         }
         out.writeEndArray();
+    }
+
+    /** Returns one row for each start in two ordered lists. A real stay wins over the end of a journey. */
+    private List<long[]> mergeStays(List<Stay> stays, List<Stay> counted) {
+        List<long[]> rows = new ArrayList<>(stays.size());
+        int real = 0;
+        int next = 0;
+        while (real < stays.size() || next < counted.size()) {
+            boolean isReal = real < stays.size()
+                    && (next == counted.size()
+                            || stays.get(real).start() <= counted.get(next).start());
+            Stay stay = isReal ? stays.get(real++) : counted.get(next);
+            boolean counts = false;
+            while (next < counted.size() && counted.get(next).start() == stay.start()) {
+                counts |= counted.get(next++).equals(stay);
+            }
+            rows.add(new long[] {stay.start(), stay.end(), addSite(stay.lon(), stay.lat()), counts ? 1 : 0});
+        }
+        return rows;
+    }
+
+    private static <T> void writeTable(JsonGenerator out, String name, List<T> elements, Function<T, long[]> row)
+            throws IOException {
+        int columns = elements.isEmpty() ? 0 : row.apply(elements.getFirst()).length;
+        var table = ByteBuffer.allocate(elements.size() * columns * Long.BYTES);
+        for (T element : elements) {
+            for (long number : row.apply(element)) {
+                table.putLong(number);
+            }
+        }
+        out.writeBinaryField(name, table.array());
+    }
+
+    private int addWord(String word) {
+        return words.computeIfAbsent(word, _ -> words.size());
     }
 
     private int addSite(int lon, int lat) {
