@@ -2,6 +2,7 @@ package datapunk.lake.search.answer;
 
 import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.KindDays;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.subject.CallerData;
@@ -14,7 +15,6 @@ import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.apache.lucene.search.MatchAllDocsQuery;
 
 /** Suggests questions that one caller's data can answer, at most one for each subject. */
 public final class QuestionSuggester {
@@ -73,13 +73,7 @@ public final class QuestionSuggester {
     }
 
     private void addIndexed() throws IOException {
-        long[] latest = new long[Kinds.COUNT];
-        long now = System.currentTimeMillis();
-        CallerRecords records = data.openIndex();
-        records.forEach(MatchAllDocsQuery.INSTANCE, document -> {
-            long time = document.time(records.offset());
-            latest[document.kind()] = Math.max(latest[document.kind()], time <= now ? time : 0);
-        });
+
         for (List<String> one : List.of(
                 List.of("chat", "Who did I chat with most in #?", "Mit wem habe ich # am meisten gechattet?"),
                 List.of("call", "How long was I on the phone in #?", "Wie lange habe ich # telefoniert?"),
@@ -88,7 +82,7 @@ public final class QuestionSuggester {
                         "In which month of # did I listen most?",
                         "In welchem Monat # habe ich am meisten gehört?"),
                 List.of("media", "How many photos did I take in #?", "Wie viele Fotos habe ich # gemacht?"))) {
-            long time = latest[Long.numberOfTrailingZeros(Kinds.of(one.getFirst()))];
+            long time = findLatest(Long.numberOfTrailingZeros(Kinds.of(one.getFirst())));
             if (time > 0) {
                 add(
                         one.get(1),
@@ -96,6 +90,19 @@ public final class QuestionSuggester {
                         Instant.ofEpochMilli(time).atZone(data.asker().zone()).getYear());
             }
         }
+    }
+
+    private long findLatest(int kind) throws IOException {
+        long now = System.currentTimeMillis();
+        CallerRecords records = data.openIndex();
+        return new KindDays(records.snapshot().reader(), Kinds.code(kind), now).findLatest(query -> {
+            long[] latest = new long[1];
+            records.forEach(query, document -> {
+                long time = document.time(records.offset());
+                latest[0] = Math.max(latest[0], document.kind() == kind && time <= now ? time : 0);
+            });
+            return latest[0];
+        });
     }
 
     private void add(String english, String german, Object date) {

@@ -69,7 +69,7 @@ public final class Documents {
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
     static final String FORMAT = "10 " + String.join(",", Kinds.CODES);
 
-    private static final String DAY = "day";
+    static final String DAY = "day";
 
     /** Lucene refuses very long terms, and no query is longer. */
     private static final int LONGEST_LABEL = SearchRequest.MAX_LENGTH;
