@@ -111,6 +111,10 @@ final class CacheVerticle extends VerticleBase {
         bus.answer(
                 CacheApi.ANSWER,
                 asked -> tail.answer(asked, memory.config(asked.question()).level()));
+        bus.answer(
+                CacheApi.CONTAINS,
+                question -> Future.succeededFuture(new CacheApi.Contained(memory.contains(question))));
+        bus.answer(CacheApi.KEEP, computed -> all.readPath().keep(computed).map(Done.DONE));
         bus.answer(CacheApi.PURGE, account -> purge(all, memory, account.owner()));
         admin.serveOn(bus);
         BooleanSupplier isBusy = () -> !all.coherence().isQuiet();

@@ -20,6 +20,7 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.cache.coherence.Timing;
 import datapunk.lake.cache.region.ConsistencyLevel;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
@@ -34,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
@@ -270,6 +272,24 @@ class CacheVerticleIT {
         Future<Answer> answer = process().ask(question);
         awaitUntil(answer::isComplete);
         return answer.succeeded();
+    }
+
+    private boolean keep(Question question, Answer answer) throws Exception {
+        await(process().bus.ask(CacheApi.KEEP, new CacheApi.KeepAnswer(question, answer, 50)));
+        return await(process().bus.ask(CacheApi.CONTAINS, question)).isInMemory();
+    }
+
+    @Test
+    void anAnswerFromElsewhereIsKeptOnlyIfValidAndOutlastsTheDatabase() throws Exception {
+        Answer outdated = answer(FIVE);
+        database.commit(Set.of(ObservationKind.FIX), 5, 0);
+        Answer current = process().askSince(SIX, database.generation()).answer();
+        assertFalse(keep(FIVE, outdated));
+        assertTrue(keep(FIVE, current));
+        database.away = true;
+        ServedAnswer stale = process().askSince(FIVE, database.generation() + 1);
+        assertEquals(current.generation(), stale.answer().generation());
+        assertTrue(stale.staleSince().isPresent());
     }
 
     @Test

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.LifePart;
@@ -31,6 +34,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -134,6 +139,38 @@ class QuestionVerticleTest {
                 .headers()
                 .get("Lake-Generation");
         assertEquals("7", unchanged);
+    }
+
+    @Test
+    void playsAreRankedByTheCacheOrElseTheIndexOrElseTheStore() {
+        Set<Question> kept = ConcurrentHashMap.newKeySet();
+        rig.bus.answer(
+                CacheApi.CONTAINS, asked -> Future.succeededFuture(new CacheApi.Contained(kept.contains(asked))));
+        rig.bus.answer(CacheApi.KEEP, computed -> {
+            kept.add(computed.question());
+            return Future.succeededFuture(Done.DONE);
+        });
+        rig.bus.answer(BrowseApi.RANK_PLAYS, asked -> switch (asked.limit()) {
+            case 1 ->
+                Future.failedFuture(
+                        Fault.user("search-busy", "Too many searches at once.").exception());
+            case 2 -> Future.succeededFuture(new BrowseApi.IndexedAnswer(Optional.empty()));
+            default -> Future.succeededFuture(new BrowseApi.IndexedAnswer(Optional.of(WebRig.json("{}", 5))));
+        });
+        assertEquals("5", rig.get("/api/listening").headers().get("Lake-Generation"));
+        assertEquals(List.of(), rig.asked);
+
+        rig.staleSince = Optional.of(Instant.EPOCH);
+        Reply again = rig.get("/api/listening");
+        rig.staleSince = Optional.empty();
+        assertEquals("1970-01-01T00:00:00Z", again.headers().get("Lake-Stale-Since"));
+        assertEquals(List.copyOf(kept), rig.asked);
+
+        for (int limit = 1; limit <= 3; limit++) {
+            Reply stored = with("/api/listening?limit=" + limit, "Lake-Generation", "6");
+            assertEquals("7", stored.headers().get("Lake-Generation"));
+        }
+        assertEquals(1, kept.size());
     }
 
     @Test

@@ -3,6 +3,7 @@ package datapunk.lake.bus.cache;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.account.PurgeApi;
 import java.time.Duration;
@@ -20,6 +21,12 @@ public final class CacheApi {
      */
     public static final Call<AskSince, ServedAnswer> ANSWER =
             new Call<>("cache.question.answer", Duration.ofSeconds(35));
+
+    /** Says whether the answer to a question is in memory. It counts no request and never asks the database. */
+    public static final Call<Question, Contained> CONTAINS = new Call<>("cache.question.contains", SHORT);
+
+    /** Keeps an answer that was computed outside the store, unless a commit has changed it since. */
+    public static final Call<KeepAnswer, Done> KEEP = new Call<>("cache.answer.keep", SHORT);
 
     /** State of the cache: its content, the database time it saved, and what other settings would do. */
     public static final Call<ReadCacheStatus, CacheStatus> STATUS = new Call<>("cache.status.read", SHORT);
@@ -41,6 +48,12 @@ public final class CacheApi {
             new Call<>("cache.account.purge", Duration.ofMinutes(10));
 
     private CacheApi() {}
+
+    /** Whether an answer is in memory. */
+    public record Contained(boolean isInMemory) implements BusMessage {}
+
+    /** An answer that equals the store's at its generation, and how long it took. */
+    public record KeepAnswer(Question question, Answer answer, double millis) implements BusMessage {}
 
     /** Asks for the state of the cache. */
     public record ReadCacheStatus() implements BusMessage {}

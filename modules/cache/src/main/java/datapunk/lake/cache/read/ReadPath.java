@@ -2,6 +2,7 @@ package datapunk.lake.cache.read;
 
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.AskSince;
+import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Change;
@@ -111,6 +112,19 @@ public final class ReadPath {
 
     private long validGeneration(Question question, Answer answer) {
         return Math.max(coherence.history().applied(question.owner().shard()), answer.generation());
+    }
+
+    /** See {@link CacheApi#KEEP}. */
+    public Future<?> keep(CacheApi.KeepAnswer computed) {
+        Question question = computed.question();
+        long generation = computed.answer().generation();
+        return gate.pass(question.owner(), ConsistencyLevel.BOUNDED, generation).andThen(_ -> {
+            // The lookup counts the request that the answer was computed for.
+            if (memory.get(question).isEmpty()) {
+                boolean isValid = coherence.history().isValid(question, generation);
+                memory.putLoaded(question, computed.answer(), computed.millis(), isValid);
+            }
+        });
     }
 
     /** Prefetches an answer. Never fails. @param why a sentence with figures */

@@ -1,7 +1,9 @@
 package datapunk.lake.store.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi;
@@ -13,6 +15,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.correction.Correction.ChoosePlays;
+import datapunk.lake.store.query.entry.ListeningAnswer;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -116,6 +119,19 @@ class ListeningIT {
 
     private static JsonObject listening(Period... periods) {
         return lake.json(new EntryQuestions.Listening(OWNER, List.of(periods), 2, "UTC"));
+    }
+
+    @Test
+    void copiesAreFoundByReadingOnlyThePlaysAroundTheirPeriod() {
+        var question =
+                new EntryQuestions.PlayCopies(OWNER, new Period(DAY + (40 * Fix.DAY), DAY + (41 * Fix.DAY)), "UTC");
+        long rows = KnownLake.await(new QuestionHandler(lake.pool, ResultMemory.withDefaults())
+                .read(
+                        OWNER,
+                        snapshot -> RowsRead.count(
+                                snapshot, () -> ListeningAnswer.listCopies(snapshot, question), "item", "item_day")));
+        // With its margins, the period has seven days of 206 plays, which are read once.
+        assertTrue(rows > 0 && rows < 1_700, rows + " rows");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions.Listening;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.Params;
@@ -40,20 +42,25 @@ public final class ListeningRoute {
         });
     }
 
-    /** The search index ranks the plays. If it declines, fails or does not run, the store does. */
+    /** The search index ranks the plays unless the answer is cached. If it declines or fails, the store does. */
     private static void rank(RoutingContext ctx, Bus bus, AnswerSender answers, Listening question) {
         long begun = System.nanoTime();
-        bus.ask(BrowseApi.RANK_PLAYS, question, Responses.scopeOf(ctx))
+        bus.ask(CacheApi.CONTAINS, question)
+                .compose(cached -> cached.isInMemory()
+                        ? Future.succeededFuture(new BrowseApi.IndexedAnswer(Optional.empty()))
+                        : bus.ask(BrowseApi.RANK_PLAYS, question, Responses.scopeOf(ctx)))
                 .map(indexed -> indexed.answer().filter(answer -> answer.generation() >= GenerationHeader.read(ctx)))
                 .otherwise(Optional.empty())
                 .onSuccess(found -> {
+                    if (found.isEmpty()) {
+                        answers.answer(ctx, (_, _) -> question);
+                        return;
+                    }
+                    Answer answer = found.get();
                     double millis = (System.nanoTime() - begun) / 1e6;
-                    found.ifPresentOrElse(
-                            answer -> answers.sendComputed(
-                                    ctx,
-                                    question,
-                                    new ServedAnswer(answer, answer.generation(), Optional.empty(), millis)),
-                            () -> answers.answer(ctx, (_, _) -> question));
+                    var served = new ServedAnswer(answer, answer.generation(), Optional.empty(), millis);
+                    bus.ask(CacheApi.KEEP, new CacheApi.KeepAnswer(question, answer, millis))
+                            .onComplete(_ -> answers.sendComputed(ctx, question, served));
                 });
     }
 }
