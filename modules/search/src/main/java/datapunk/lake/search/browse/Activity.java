@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** One source's record, with the number of its document. Its ID and artist are rarely needed, and read on demand. */
 final class Activity implements PlayRecord {
     final int doc;
-    final long version;
+
     final IndexedActivity facts;
     private final IndexSnapshot snapshot;
     private final long start;
@@ -22,12 +22,15 @@ final class Activity implements PlayRecord {
     private @Nullable UUID id;
     private @Nullable String artist;
 
+    /** Only {@link ActivityScan#readPage} sets it. */
+    long version;
+
     Activity(IndexSnapshot snapshot, int doc, long start, Columns columns) throws IOException {
         this.snapshot = snapshot;
         this.doc = doc;
         this.start = start;
         end = start + columns.millis();
-        version = columns.version();
+
         facts = columns.readActivity();
     }
 

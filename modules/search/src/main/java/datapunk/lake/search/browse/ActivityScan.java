@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.kind.Medium;
@@ -21,14 +22,18 @@ import datapunk.lake.timeline.entry.PlayMatcher;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.lucene.search.TaskExecutor;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a topic in batches, from the latest days backwards, and merges them as their day does. */
@@ -43,12 +48,21 @@ final class ActivityScan {
     /** The large sources whose records are never copies at a wrong time, which saves reading that for each. */
     private static final List<String> EXACT_SOURCES = List.of("spotify", "lastfm");
 
+    private static final int THREADS = 2;
+
+    /** Runs one task on the calling thread, and each further one on a new thread. */
+    private static final TaskExecutor TASKS = new TaskExecutor(task -> Thread.ofPlatform()
+            .name("answers-scan")
+            .daemon()
+            .start(TraceSpan.current().wrap(task)));
+
     private final CallerData data;
     private final Selection selection;
     private final Consumer<List<Activity>> consumer;
     private final IdentityHashMap<Entry, Activity> waiting = new IdentityHashMap<>();
     private final List<Entry> entries = new ArrayList<>();
     private final List<Activity> plays = new ArrayList<>();
+    private boolean needsVersions;
     private @Nullable Predicate<Origin> isShown;
     private @Nullable Set<Object> copies;
 
@@ -60,37 +74,65 @@ final class ActivityScan {
     }
 
     /** Reads what is not later than a time, until there is enough after a batch. Records without a time come last. */
-    void run(long latest, BooleanSupplier hasEnough) throws IOException {
-        Period period = selection.period();
-        IndexSnapshot snapshot = data.openIndex().snapshot();
-        for (Period batch : Batches.plan(snapshot.reader(), selection.topic(), period)) {
+    void readPage(long latest, BooleanSupplier hasEnough) throws IOException {
+        needsVersions = true;
+        for (Period batch : planBatches()) {
             if (batch.from() <= latest && !hasEnough.getAsBoolean()) {
                 readBatch(batch);
             }
         }
-        if (period.always() && !hasEnough.getAsBoolean()) {
+        if (!hasEnough.getAsBoolean()) {
+            readUndated();
+        }
+    }
+
+    /** Reads some {@link Batches} in any order. The threads take turns to call the consumer and to ask the database. */
+    void readDated(Predicate<Period> isWanted) throws IOException {
+        var batches = new ConcurrentLinkedQueue<>(
+                planBatches().stream().filter(isWanted).toList());
+        Callable<ActivityScan> task = () -> {
+            var scan = new ActivityScan(data, selection, consumer);
+            for (Period batch = batches.poll(); batch != null; batch = batches.poll()) {
+                scan.readBatch(batch);
+            }
+            return scan;
+        };
+        TASKS.invokeAll(Collections.nCopies(Math.clamp(batches.size(), 1, THREADS), task));
+    }
+
+    /** Reads the records without a time, unless a period is selected. */
+    void readUndated() throws IOException {
+        IndexSnapshot snapshot = data.openIndex().snapshot();
+        if (selection.period().always()) {
             visit(
                     new Period(FeedItem.NO_TIME, FeedItem.NO_TIME + 1),
-                    (doc, columns) -> offer(List.of(new Activity(snapshot, doc, FeedItem.NO_TIME, columns))));
+                    (doc, columns) -> offer(List.of(read(snapshot, doc, columns))));
         }
+    }
+
+    private List<Period> planBatches() throws IOException {
+        return Batches.plan(data.openIndex().snapshot().reader(), selection.topic(), selection.period());
     }
 
     private void visit(Period stored, CallerRecords.NumberedVisitor visitor) throws IOException {
         data.openIndex().forEachNumbered(IndexedActivity.match(selection.topic(), stored), visitor);
     }
 
-    private long readTime(Columns columns) throws IOException {
+    private Activity read(IndexSnapshot snapshot, int doc, Columns columns) throws IOException {
         long stored = columns.time(0);
-        return columns.isWallClock() ? WallClock.toInstant(stored, data.asker().zone()) : stored;
+        boolean isLocal = columns.isWallClock() && stored != FeedItem.NO_TIME;
+        long start = isLocal ? WallClock.toInstant(stored, data.asker().zone()) : stored;
+        var record = new Activity(snapshot, doc, start, columns);
+        record.version = needsVersions ? columns.version() : 0;
+        return record;
     }
 
-    /** Reads what starts in one of the {@link Batches}. */
-    void readBatch(Period batch) throws IOException {
+    private void readBatch(Period batch) throws IOException {
         IndexSnapshot snapshot = data.openIndex().snapshot();
         var wider = new Period(batch.from() - MARGIN, batch.to() + MARGIN);
         copies = null;
         visit(wider, (doc, columns) -> {
-            add(new Activity(snapshot, doc, readTime(columns), columns), columns, wider);
+            add(read(snapshot, doc, columns), columns, wider);
             if (entries.size() + plays.size() >= MAX_WAITING) {
                 merge(batch);
             }
@@ -149,15 +191,17 @@ final class ActivityScan {
     }
 
     private void merge(Period batch) {
+        List<List<Activity>> merged = new ArrayList<>();
         for (List<Entry> same : EntryMerger.merge(entries.stream().distinct().toList())) {
-            offerIfWithin(
-                    batch,
-                    same.stream()
-                            .map(entry -> Objects.requireNonNull(waiting.get(entry)))
-                            .toList());
+            merged.add(same.stream()
+                    .map(entry -> Objects.requireNonNull(waiting.get(entry)))
+                    .toList());
         }
-        for (List<Activity> same : PlayMatcher.match(plays)) {
-            offerIfWithin(batch, same);
+        merged.addAll(PlayMatcher.match(plays));
+        synchronized (consumer) {
+            for (List<Activity> same : merged) {
+                offerIfWithin(batch, same);
+            }
         }
         waiting.clear();
         entries.clear();

@@ -64,11 +64,7 @@ public final class PlayRanking {
                 new Period(periods.firstKey(), periods.lastEntry().getValue().to());
         var scan = new ActivityScan(
                 data, new Selection(data.asker(), Topic.MUSIC, whole, Optional.empty(), Optional.empty()), this::count);
-        for (Period batch : Batches.plan(snapshot.reader(), Topic.MUSIC, whole)) {
-            if (isWanted(batch.from(), batch.to())) {
-                scan.readBatch(batch);
-            }
-        }
+        scan.readDated(batch -> isWanted(batch.from(), batch.to()));
         if (!top.listOmitted().isEmpty() || !addLists(snapshot)) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.BrowseApi.TopList;
 import datapunk.lake.bus.search.BrowseApi.TopRow;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.RankedName;
+import io.netty.util.collection.LongObjectHashMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +29,7 @@ final class TopLists {
     private static final Comparator<NameCount> MOST_FIRST =
             Comparator.<NameCount>comparingInt(name -> -name.count).thenComparingLong(name -> name.id);
 
-    private final Map<TopList, Map<Long, NameCount>> lists = new EnumMap<>(TopList.class);
+    private final Map<TopList, LongObjectHashMap<NameCount>> lists = new EnumMap<>(TopList.class);
     private final Set<TopList> omitted = EnumSet.noneOf(TopList.class);
 
     /** The records with one name. The earliest of them gives its spelling. */
@@ -58,7 +59,7 @@ final class TopLists {
         if (id == 0 || omitted.contains(list)) {
             return;
         }
-        Map<Long, NameCount> names = getCounts(list);
+        LongObjectHashMap<NameCount> names = getCounts(list);
         NameCount name = names.get(id);
         if (name == null) {
             name = new NameCount(id);
@@ -77,8 +78,8 @@ final class TopLists {
         }
     }
 
-    Map<Long, NameCount> getCounts(TopList list) {
-        return lists.computeIfAbsent(list, _ -> new HashMap<>());
+    LongObjectHashMap<NameCount> getCounts(TopList list) {
+        return lists.computeIfAbsent(list, _ -> new LongObjectHashMap<>());
     }
 
     /** Returns the first names of a list in an order, and all that tie with the last of them. */

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Answers the calls of {@link BrowseApi}. */
 public final class TopicBrowser {
@@ -68,7 +67,7 @@ public final class TopicBrowser {
         Optional<String> service = selection.service().map(Services::toCode);
         var days = new DayCounts(data.asker().zone());
         Map<String, int[]> counts = new HashMap<>();
-        var total = new AtomicInteger();
+        int[] total = new int[1];
         var top = new TopLists();
         var scan = new ActivityScan(data, selection, same -> {
             if (isSkipped(selection, same.getFirst())) {
@@ -76,21 +75,22 @@ public final class TopicBrowser {
             }
             for (int i = 0; i < same.size(); i++) {
                 String own = same.get(i).facts.origin().service();
-                if (indexOfService(same, own) == i) {
+                if (i == 0 || indexOfService(same, own) == i) {
                     counts.computeIfAbsent(own, _ -> new int[1])[0]++;
                 }
             }
             if (service.isEmpty() || indexOfService(same, service.get()) >= 0) {
-                total.incrementAndGet();
+                total[0]++;
                 top.add(same.getFirst());
                 days.add(same.getFirst().start());
             }
         });
-        scan.run(Long.MAX_VALUE, () -> false);
+        scan.readDated(_ -> true);
+        scan.readUndated();
         Map<String, Integer> services = new TreeMap<>();
         counts.forEach((name, count) -> services.put(name, count[0]));
         List<TopRow> rows = top.loadRows(data.openIndex().snapshot());
-        return new TopicSummary(total.get(), days.toDates(), services, rows, top.listOmitted(), isIndexing());
+        return new TopicSummary(total[0], days.toDates(), services, rows, top.listOmitted(), isIndexing());
     }
 
     /** Lists a page of a selection. */
@@ -110,7 +110,7 @@ public final class TopicBrowser {
                 latest.pollLastEntry();
             }
         });
-        scan.run(after.time(), () -> latest.size() > request.limit());
+        scan.readPage(after.time(), () -> latest.size() > request.limit());
         Optional<String> next = Optional.empty();
         if (latest.size() > request.limit()) {
             latest.pollLastEntry();

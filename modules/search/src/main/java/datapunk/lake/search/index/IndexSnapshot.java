@@ -23,7 +23,7 @@ import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.ReaderUtil;
 import org.jspecify.annotations.Nullable;
 
-/** All documents of an account at one moment: first the items, then the derived records. Used by one thread. */
+/** All documents of an account at one moment: first the items, then the derived records. Used by one request. */
 public final class IndexSnapshot implements Closeable {
     private final AccountIndex account;
     private final IndexReader reader;

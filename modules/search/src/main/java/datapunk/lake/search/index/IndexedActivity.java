@@ -36,7 +36,7 @@ public record IndexedActivity(Origin origin, long likeness, long firstName, long
     static final String HASHES = "hashes";
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    /** The facts that many records share. */
+    /** The facts that many records share. The source and the service are interned, so that they compare fast. */
     public record Origin(
             ObservationKind kind,
             String source,
@@ -48,8 +48,8 @@ public record IndexedActivity(Origin origin, long likeness, long firstName, long
             String[] parts = value.utf8ToString().split("\0", 6);
             return new Origin(
                     ObservationKind.valueOf(parts[0]),
-                    parts[1],
-                    parts[2],
+                    parts[1].intern(),
+                    parts[2].intern(),
                     Medium.of(parts[3]),
                     Boolean.parseBoolean(parts[4]),
                     parts[5]);

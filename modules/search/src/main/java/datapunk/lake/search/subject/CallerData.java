@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
-/** The sources of one request. The index and the people are read when they are first needed. Calls block. */
+/**
+ * The sources of one request. The index and the people are read when they are first needed. Calls block.
+ * Once the index is open, several threads may read it and the results of queries.
+ */
 public final class CallerData implements Closeable {
     private final Asker asker;
     private final CachedJsonReader reader;
@@ -48,12 +51,12 @@ public final class CallerData implements Closeable {
     }
 
     /** Returns the result of a query. The rights to it must have been checked. */
-    public JsonObject read(Question question) {
+    public synchronized JsonObject read(Question question) {
         return reader.read(question);
     }
 
     /** Returns the result of a query that is at least as new as the index. */
-    public JsonObject readForIndex(Question question) throws IOException {
+    public synchronized JsonObject readForIndex(Question question) throws IOException {
         return reader.read(question, openIndex().snapshot().head().generation());
     }
 

@@ -3,9 +3,8 @@ package datapunk.lake.timeline.entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the records of one play in several sources, such as Spotify's two exports and a scrobble. Two different
  * records of one source are always two plays. The order of the records does not matter.
  */
-public final class PlayMatcher {
+public final class PlayMatcher<T extends PlayRecord> {
     /** Spotify's start is too late by the length of any pause, and a scrobble may have the start or the end. */
     private static final long TOLERANCE = Duration.ofMinutes(10).toMillis();
 
@@ -23,45 +22,49 @@ public final class PlayMatcher {
     /** The sources with the most exact times; others follow. */
     private static final List<String> PRECEDENCE = List.of("spotify", "spotify.account", "netflix");
 
-    private PlayMatcher() {}
+    private final List<List<T>> plays;
+
+    /** The candidates by the hash of their title, each chain with the earliest first. */
+    private final @Nullable Candidate[] chains;
+
+    /** A play to which later records may belong. */
+    private static final class Candidate {
+        final Object title;
+        final PlayRecord earliest;
+        final int position;
+        long end;
+
+        @Nullable
+        Candidate next;
+
+        Candidate(Object title, PlayRecord earliest, int position) {
+            this.title = title;
+            this.earliest = earliest;
+            this.position = position;
+            end = earliest.end();
+        }
+    }
+
+    private PlayMatcher(int records) {
+        plays = new ArrayList<>(records);
+        chains = new Candidate[Integer.highestOneBit(records + 1)];
+    }
 
     /** The plays, each with all its records, the most exact first. */
     public static <T extends PlayRecord> List<List<T>> match(Collection<T> records) {
         List<T> sorted = new ArrayList<>(records);
         sorted.sort(PlayMatcher::compare);
-        List<List<T>> plays = new ArrayList<>(sorted.size());
-        Map<Object, List<List<T>>> recent = new HashMap<>();
-        long allOver = Long.MIN_VALUE;
+        var matcher = new PlayMatcher<T>(sorted.size());
         T previous = null;
         for (T record : sorted) {
-            if (previous != null && isRepeated(previous, record)) {
-                continue;
-            }
-            previous = record;
-            if (record.start() > allOver) {
-                recent = new HashMap<>();
-            }
-            allOver = Math.max(allOver, record.end() + TOLERANCE);
-            Object title = record.identifyTitle();
-            List<List<T>> candidates =
-                    title == null ? new ArrayList<>(1) : recent.computeIfAbsent(title, _ -> new ArrayList<>(1));
-            List<T> play = findSame(record, candidates);
-            if (play == null) {
-                play = new ArrayList<>(2);
-                plays.add(play);
-                candidates.add(play);
-            }
-            play.add(record);
-            if (candidates.size() > MAX_CANDIDATES) {
-                candidates.removeFirst();
+            if (previous == null || !isRepeated(previous, record)) {
+                previous = record;
+                if (!matcher.joinOrRegister(record)) {
+                    matcher.plays.add(List.of(record));
+                }
             }
         }
-        for (List<T> play : plays) {
-            if (play.size() > 1) {
-                play.sort((a, b) -> rank(a) - rank(b));
-            }
-        }
-        return plays;
+        return matcher.plays;
     }
 
     private static int compare(PlayRecord a, PlayRecord b) {
@@ -76,37 +79,69 @@ public final class PlayMatcher {
         return a.end() == b.end() && compare(a, b) == 0 && Objects.equals(a.identifyTitle(), b.identifyTitle());
     }
 
-    /** Drops the candidates that are over, and returns the first one that the record belongs to. */
-    private static <T extends PlayRecord> @Nullable List<T> findSame(T record, List<List<T>> candidates) {
-        for (int i = candidates.size() - 1; i >= 0; i--) {
-            if (isOver(candidates.get(i), record.start())) {
-                candidates.remove(i);
+    /** Adds a record to the first play that it belongs to, or else makes it a candidate and returns false. */
+    private boolean joinOrRegister(T record) {
+        Object title = record.identifyTitle();
+        if (title == null) {
+            return false;
+        }
+        int chain = title.hashCode() & (chains.length - 1);
+        Candidate last = null;
+        Candidate oldest = null;
+        int count = 0;
+        for (Candidate known = chains[chain]; known != null; known = known.next) {
+            if (known.end < record.start() - TOLERANCE) {
+                link(chain, last, known.next);
+                continue;
+            }
+            last = known;
+            if (known.title.equals(title)) {
+                if (join(known, record)) {
+                    return true;
+                }
+                oldest = oldest == null ? known : oldest;
+                count++;
             }
         }
-        for (List<T> play : candidates) {
-            if (!hasSource(play, record.source()) && record.hasArtistOf(play.getFirst())) {
-                return play;
-            }
+        if (oldest != null && count == MAX_CANDIDATES) {
+            oldest.end = Long.MIN_VALUE;
         }
-        return null;
+        link(chain, last, new Candidate(title, record, plays.size()));
+        return false;
     }
 
-    private static boolean isOver(List<? extends PlayRecord> play, long time) {
-        for (PlayRecord known : play) {
-            if (time - known.end() <= TOLERANCE) {
+    private void link(int chain, @Nullable Candidate before, @Nullable Candidate next) {
+        if (before == null) {
+            chains[chain] = next;
+        } else {
+            before.next = next;
+        }
+    }
+
+    private boolean join(Candidate known, T record) {
+        List<T> play = plays.get(known.position);
+        for (int i = 0; i < play.size(); i++) {
+            if (play.get(i).source().equals(record.source())) {
                 return false;
             }
         }
+        if (!record.hasArtistOf(known.earliest)) {
+            return false;
+        }
+        known.end = Math.max(known.end, record.end());
+        plays.set(known.position, insert(play, record));
         return true;
     }
 
-    private static boolean hasSource(List<? extends PlayRecord> play, String source) {
-        for (PlayRecord known : play) {
-            if (known.source().equals(source)) {
-                return true;
-            }
+    private List<T> insert(List<T> play, T record) {
+        if (play.size() == 1) {
+            T other = play.get(0);
+            return rank(record) < rank(other) ? List.of(record, other) : List.of(other, record);
         }
-        return false;
+        List<T> longer = new ArrayList<>(play);
+        longer.add(record);
+        longer.sort(Comparator.comparingInt(PlayMatcher::rank));
+        return longer;
     }
 
     private static int rank(PlayRecord play) {

@@ -6,6 +6,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.Medium;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -36,6 +37,13 @@ class PlayMatcherTest {
                         play("spotify.account", 20, 200, "Queen", "Don't Stop Me Now - Remastered 2011"),
                         play("spotify", 50, 200, "Queen", "Don't Stop Me Now - Remastered 2011"),
                         play("listenbrainz", 250, 0, "Queen & Friends", "Don\u2019t Stop Me Now")));
+    }
+
+    @Test
+    void aFloodOfOneTitleKeepsOnlyItsLatestPlaysAsCandidates() {
+        Play[] records = new Play[101];
+        Arrays.setAll(records, i -> play(i < 100 ? "spotify" : "lastfm", i, 0, "Nena", "Leuchtturm"));
+        assertEquals(100 - 64, sources(records).indexOf("spotify lastfm"));
     }
 
     @Test
