@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -21,6 +22,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +46,34 @@ class DatabaseIT {
                 var rows = statement.executeQuery(query)) {
             rows.next();
             return rows.getString(1);
+        }
+    }
+
+    @Test
+    void aRunningJobHoldsNoTransactionOpen() throws SQLException, InterruptedException {
+        var database = Database.at(SERVER.url());
+        var started = new CompletableFuture<Boolean>();
+        var checked = new CompletableFuture<Boolean>();
+        var job = new Job(
+                "waiting",
+                database,
+                () -> {
+                    started.complete(true);
+                    checked.join();
+                },
+                () -> {});
+        job.request();
+        try (var connection = database.open()) {
+            started.orTimeout(1, TimeUnit.MINUTES).join();
+            assertEquals(
+                    "idle",
+                    value(
+                            connection,
+                            "select state from pg_stat_activity join pg_locks using (pid)"
+                                    + " where locktype = 'advisory' and datname = current_database()"));
+        } finally {
+            checked.complete(true);
+            job.stop();
         }
     }
 

@@ -4,6 +4,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Statements;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.sql.Connection;
@@ -97,9 +98,10 @@ public final class Job {
             requested = false;
         }
         try (Connection lock = database.open();
-                var statement = lock.createStatement();
-                var locked = statement.executeQuery("select pg_try_advisory_lock(" + Hash64.of(name) + ")")) {
-            if (locked.next() && locked.getBoolean(1)) {
+                var statement = lock.createStatement()) {
+            // An open transaction would hold back vacuum in the whole database for as long as the work takes.
+            lock.setAutoCommit(true);
+            if (Statements.inline(lock).returnsRow("select where pg_try_advisory_lock(?)", Hash64.of(name))) {
                 try {
                     work.run();
                 } finally { // a connection pooler keeps the session
