@@ -101,6 +101,22 @@ class ListWorkIT {
     }
 
     private static int countBuffers(Class<?> beside, String name, String values) throws SQLException {
+        JsonObject plan = explain(beside, name, values);
+        return plan.getInteger("Shared Hit Blocks") + plan.getInteger("Shared Read Blocks");
+    }
+
+    /** Counts the rows that a plan reads back from its intermediate results. */
+    private static int countRowsReread(JsonObject plan) {
+        int own = plan.getString("Node Type").equals("CTE Scan")
+                ? plan.getInteger("Actual Rows") * plan.getInteger("Actual Loops")
+                : 0;
+        return own
+                + plan.getJsonArray("Plans", new JsonArray()).stream()
+                        .mapToInt(child -> countRowsReread((JsonObject) child))
+                        .sum();
+    }
+
+    private static JsonObject explain(Class<?> beside, String name, String values) throws SQLException {
         try (var connection = lake.database().connect();
                 var statement = connection.createStatement()) {
             statement.execute(Sql.of(MailModule.class, "session"));
@@ -109,9 +125,7 @@ class ListWorkIT {
             statement.execute(execute);
             try (var rows = statement.executeQuery("explain (analyze, buffers, format json) " + execute)) {
                 rows.next();
-                JsonObject plan =
-                        new JsonArray(rows.getString(1)).getJsonObject(0).getJsonObject("Plan");
-                return plan.getInteger("Shared Hit Blocks") + plan.getInteger("Shared Read Blocks");
+                return new JsonArray(rows.getString(1)).getJsonObject(0).getJsonObject("Plan");
             }
         }
     }
@@ -137,19 +151,23 @@ class ListWorkIT {
     @Test
     void documentsAreCountedWithoutALookupForEach() throws SQLException {
         lake.database().execute("""
+                set local synchronous_commit = on;
                 insert into stream (shard_key, id, feed, kind) values (%1$s, 1, 'document', 'document');
                 insert into document_text (shard_key, item, t, number, stream, type, bytes, state, content)
-                select %1$s, md5(n::text)::uuid, '-infinity', 0, 1, case when n > 850 then 'PDF' else 'TEXT' end, n, 'READY',
-                       md5(mod(n, 800)::text)::uuid
+                select %1$s, md5(n::text)::uuid, '-infinity', 0, 1, case when n > 940 then 'PDF' else 'TEXT' end, n, 'READY',
+                       md5(mod(n, 980)::text)::uuid
                 from generate_series(1, 1000) n order by 2;
                 insert into item (shard_key, stream, t, id, payload, stated)
-                select shard_key, stream, t, item, item, 0 from document_text where bytes <= 900;
+                select shard_key, stream, t, item, item, 0 from document_text where bytes between 6 and 990 and bytes <> 500;
                 analyze document_text
                 """.formatted(shard));
+        lake.database().execute("vacuum document_text");
         JsonObject list = http.json("/api/documents");
-        assertEquals(800, list.getInteger("total"));
-        assertEquals(JsonObject.of("pdf", 50, "text", 800), list.getJsonObject("types"));
+        assertEquals(979, list.getInteger("total"));
+        assertEquals(JsonObject.of("pdf", 50, "text", 934), list.getJsonObject("types"));
         int buffers = countBuffers(Catalogue.class, "documents_list", "null, null, null, 0, 0, md5(''), 10");
         assertTrue(buffers < 500, buffers + " buffers");
+        int rows = countRowsReread(explain(Catalogue.class, "documents_list", "null, null, null, 0, 0, md5(''), 10"));
+        assertTrue(rows < 500, rows + " rows");
     }
 }

@@ -1,42 +1,66 @@
 -- A page of documents, and the counts for the filters. $2, $3, $4: type, year and source, or null.
 -- $5: the zone's offset in seconds. $6, $7: the cursor. $8: the limit. Of equal files, the earliest message's is shown.
--- Files of their own have no time, so one pass through an index finds those that are shown.
-with files as materialized (
-    select item, t, number, stream, type, source, sent, content, coalesce(sent, created) as time,
-           coalesce(date_part('year', coalesce(sent, created) at time zone 'UTC' + $5::int * interval '1 second')::int, 0) as year
-    from (select d.item, d.t, d.number, d.stream, d.type collate "C", d.created,
-                 coalesce(d.content, md5(concat(d.item, mail_millis(d.t), '.', d.number))::uuid) as content,
+-- A file is plain if it has a hash, no copy and no chat message. Plain files are only counted, and an index has their order.
+with copied as materialized (
+    select content from document_text where shard_key = $1 and content is not null group by 1 having count(*) > 1
+), files as not materialized (
+    select *, coalesce(date_part('year', coalesce(sent, created) at time zone 'UTC' + $5::int * interval '1 second')::int, 0) as year
+    from (select d.item, d.t, d.number, d.stream, d.type collate "C", d.created, d.content,
+                 d.message is null and d.content is not null and d.content not in (select content from copied) as is_plain,
                  case when d.number > 0 then 'EMAIL'
                       when exists (select from chat_file_source c where c.shard_key = $1 and c.id = d.item and c.certainty > 0) then 'CHAT'
                       else 'FILE' end collate "C" as source,
-                 nullif(case when d.message is null then d.t
-                     else (select m.t from item_shown($1, d.message_stream, d.message_t, d.message) m) end, '-infinity') as sent
+                 case when d.message is null then nullif(d.t, '-infinity')
+                      when isfinite(d.message_t) then (
+                          select m.t from item m
+                          where (m.shard_key, m.stream, m.t, m.id) = ($1, d.message_stream, d.message_t, d.message) limit 1) end as sent
           from document_text d
-          where d.shard_key = $1 and d.type <> 'SCREENSHOT'
-            and case when isfinite(d.t)
-                     then exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, d.stream, d.t, d.item) offset 0)
-                     else (d.stream, d.item) in (
+          where d.shard_key = $1 and d.type <> 'SCREENSHOT') d
+), grouped as (
+    select type, year, source, count(*) filter (where other is null) as singles,
+           array_agg(other) filter (where other is distinct from null) as others
+    from (select type, year, source, case when not is_plain then (item, t, number, stream, sent, created, content) end as other
+          from files f
+          -- Files of their own have no time, so one pass through an index finds those that are shown.
+          where case when isfinite(t)
+                     then exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, f.stream, f.t, f.item) offset 0)
+                     else (stream, item) in (
                          select stream, id from item
                          where shard_key = $1 and t = '-infinity'
                            and stream = any (array(select id::int from stream where shard_key = $1 and feed in ('document', 'mail')))) end
-          offset 0) d
+          offset 0) f
+    group by 1, 2, 3
+), counted as materialized (
+    select type, year, source, f.*,
+           coalesce(type = $2::text, true) as is_type, coalesce(year = $3::int, true) as is_year,
+           coalesce(source = $4::text, true) as is_source
+    from grouped g
+    cross join lateral (
+        select item, t, number, stream, sent, created, 0 as singles,
+               coalesce(content, md5(concat(item, mail_millis(t), '.', number))::uuid) as shared
+        from unnest(g.others) as (item uuid, t timestamptz, number int, stream int, sent timestamptz, created timestamptz, content uuid)
+        union all
+        select null, null, null, null, null, null, g.singles, null) f
 ), chosen as (
-    select distinct on (content) item, t, number, stream, content, coalesce(mail_millis(time), -100000000000000) as position
-    from files
-    where coalesce(type = $2::text, true) and coalesce(year = $3::int, true) and coalesce(source = $4::text, true)
-    order by content, sent, item, number
+    (select distinct on (shared) item, t, number, stream, shared as content, document_position(coalesce(sent, created)) as position
+     from counted
+     where shared is not null and is_type and is_year and is_source
+     order by shared, sent, item, number)
+    union all
+    (select item, t, number, stream, content, position
+     from files f, lateral (select document_position(coalesce(nullif(t, '-infinity'), created)) as position) p
+     where is_plain and (position, content) < ($6::bigint, $7::text::uuid)
+       and ($2 is null or type = $2) and ($3 is null or year = $3) and ($4 is null or source = $4)
+       and case when isfinite(t)
+                then exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, f.stream, f.t, f.item) offset 0)
+                else exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, f.stream, '-infinity', f.item) offset 0) end
+     order by position desc, content desc
+     limit $8::int + 1)
 ), page as (
     select *, row_number() over (order by position desc, content desc) as n
     from (select * from chosen where (position, content) < ($6::bigint, $7::text::uuid)
           order by position desc, content desc
           limit $8::int + 1) c
-), counted as materialized (
-    -- The files without a copy are counted together, so only copies have to be told apart for each filter.
-    select type, year, source, shared, case when shared is null then count(*) else 0 end as singles,
-           coalesce(type = $2, true) as is_type, coalesce(year = $3, true) as is_year, coalesce(source = $4, true) as is_source
-    from (select *, case when content in (select content from files group by 1 having count(*) > 1) then content end as shared
-          from files offset 0) f
-    group by 1, 2, 3, 4
 )
 select (select jsonb_agg(to_jsonb(p) order by n) from page p where n <= $8) as page,
        (select position || '_' || replace(content::text, '-', '') from page where n = $8 and exists (select from page where n > $8)) as next,

@@ -183,6 +183,7 @@ public final class PhotoConsumer implements ChangeConsumer {
             if (table.changes() > MANY_ROWS) {
                 statement.execute("analyze (skip_locked) photo, photo_part");
             }
+            table.recount();
         } catch (JdbcRows.Failure e) {
             throw e.error();
         } catch (FaultException e) {

@@ -17,6 +17,7 @@ import io.vertx.sqlclient.Row;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ final class PhotoTable {
 
     private final JdbcRows database;
     private final Set<Integer> changedDays;
+    private final Set<Integer> changedSpans = new HashSet<>();
     private long changes;
 
     /** Adds the UTC days of the rows that it changes to {@code changedDays}. */
@@ -52,8 +54,16 @@ final class PhotoTable {
         return parts;
     }
 
+    /** Brings the table {@code photo_count} up to date with the changes so far. */
+    void recount() {
+        if (!changedSpans.isEmpty()) {
+            database.own("recount", (Object) changedSpans.toArray(Integer[]::new));
+        }
+    }
+
     private void markChanged(ItemId id) {
         changes++;
+        changedSpans.add((int) (id.time() >> Integer.SIZE));
         changedDays.add(id.time() == ItemId.NO_TIME ? Change.TIMELESS : (int) Math.floorDiv(id.time(), Fix.DAY));
     }
 

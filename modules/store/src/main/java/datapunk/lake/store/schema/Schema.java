@@ -91,7 +91,8 @@ public final class Schema {
             "V076_imported_trips",
             "V077_conversation_counts",
             "V078_timeline_packs",
-            "V079_way_tiles");
+            "V079_way_tiles",
+            "V080_photo_counts");
 
     private Schema() {}
 

@@ -265,7 +265,12 @@ class GalleryIT {
                 .getJsonArray("photos"));
     }
 
+    /** Also checks that the stored counts have followed the photos. */
     private List<String> titles(PhotoFilter filter) {
+        JsonObject stored = lake.json(new GalleryQuestions.Days(owner, PhotoFilter.all(VIEWER)));
+        assertEquals(
+                lake.json(new GalleryQuestions.Days(owner, DATED)).getJsonArray("days"), stored.getJsonArray("days"));
+        assertEquals(photos(UNDATED).size(), stored.getInteger("undated"));
         return photos(filter).stream()
                 .map(photo -> photo.getString("day") + " " + photo.getString("title"))
                 .toList();

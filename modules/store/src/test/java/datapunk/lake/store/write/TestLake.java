@@ -120,6 +120,7 @@ final class TestLake implements AutoCloseable {
                 "series",
                 "rollup",
                 "photo",
+                "photo_count",
                 "photo_part",
                 "device_day",
                 "stay",

@@ -48,25 +48,22 @@ public final class GalleryAnswers {
 
     /** The days with photos, newest first, and the number of undated ones. */
     public static Answer days(LakeSnapshot snapshot, GalleryQuestions.Days question) {
-        List<Row> rows = new GalleryScan(snapshot, question.filter()).days();
+        Map<Integer, Integer> days = new GalleryScan(snapshot, question.filter()).days();
         return JsonAnswer.of(snapshot, out -> {
             long total = 0;
-            long undated = 0;
             out.writeArrayFieldStart("days");
-            for (Row row : rows) {
-                total += row.getLong(1);
-                if (row.getInteger(0) == Change.TIMELESS) {
-                    undated = row.getLong(1);
-                    continue;
+            for (var day : days.entrySet()) {
+                total += day.getValue();
+                if (day.getKey() != Change.TIMELESS) {
+                    out.writeStartObject();
+                    out.writeStringField(
+                            "day", LocalDate.ofEpochDay(day.getKey()).toString());
+                    out.writeNumberField("count", day.getValue());
+                    out.writeEndObject();
                 }
-                out.writeStartObject();
-                out.writeStringField(
-                        "day", LocalDate.ofEpochDay(row.getInteger(0)).toString());
-                out.writeNumberField("count", row.getLong(1));
-                out.writeEndObject();
             }
             out.writeEndArray();
-            out.writeNumberField("undated", undated);
+            out.writeNumberField("undated", days.getOrDefault(Change.TIMELESS, 0));
             out.writeNumberField("total", total);
         });
     }

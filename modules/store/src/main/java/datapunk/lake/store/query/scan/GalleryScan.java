@@ -11,6 +11,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.ways.PlaceId;
 import io.vertx.sqlclient.Row;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
@@ -18,6 +19,9 @@ import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the photos that pass a filter. It is the only reader of the table {@code photo}. */
@@ -87,8 +91,16 @@ public final class GalleryScan {
     }
 
     /** Each day with its number of photos, newest first; the last may be {@link Change#TIMELESS}. */
-    public List<Row> days() {
-        return rows(statement(filter.equals(PhotoFilter.all(filter.zone())) ? "gallery_all_days" : "gallery_days"));
+    public Map<Integer, Integer> days() {
+        String name = filter.equals(PhotoFilter.all(filter.zone())) ? "gallery_all_days" : "gallery_days";
+        NavigableMap<Integer, Integer> days = new TreeMap<>();
+        for (Row row : rows(statement(name))) {
+            ByteBuffer counts = ByteBuffer.wrap(LakeSnapshot.bytes(row, 0));
+            while (counts.hasRemaining()) {
+                days.merge(counts.getInt(), counts.getInt(), Integer::sum);
+            }
+        }
+        return days.descendingMap();
     }
 
     /** Each day in the viewer's zone with its number of photos, videos and sound files. */

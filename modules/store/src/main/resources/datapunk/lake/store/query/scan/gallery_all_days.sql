@@ -1,9 +1,4 @@
--- Like gallery_days without a filter. Only photos without a day of their own are read from the table.
-select day, sum(n)::bigint
-from (select day, count(*) as n from photo
-      where shard_key::bigint = $1::int and type not like 'audio/%%' and day is not null
-      group by day
-      union all
-      select local_day, count(*) from shown where shard_key::bigint = $1::int and day is null group by 1) d
-group by 1
-order by 1 desc
+-- Like gallery_days without a filter. A day can occur several times.
+select counts from photo_count where shard_key = $1
+union all
+select int4send(local_day) || int4send(count(*)::int) from shown where day is null group by local_day

@@ -1,1 +1,2 @@
-select p.local_day, count(*) from shown p group by 1 order by 1 desc
+-- Each day and its number of photos, in the format of photo_count.
+select int4send(local_day) || int4send(count(*)::int) from shown group by local_day
