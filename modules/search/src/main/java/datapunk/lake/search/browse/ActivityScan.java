@@ -200,18 +200,14 @@ final class ActivityScan {
         merged.addAll(PlayMatcher.match(plays));
         synchronized (consumer) {
             for (List<Activity> same : merged) {
-                offerIfWithin(batch, same);
+                if (batch.contains(same.getFirst().start())) {
+                    offer(same);
+                }
             }
         }
         waiting.clear();
         entries.clear();
         plays.clear();
-    }
-
-    private void offerIfWithin(Period batch, List<Activity> same) {
-        if (batch.contains(same.getFirst().start())) {
-            offer(same);
-        }
     }
 
     private void offer(List<Activity> same) {

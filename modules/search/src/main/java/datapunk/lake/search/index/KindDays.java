@@ -16,17 +16,12 @@ import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.IOFunction;
 
 /** The days that have records of one kind. All records of a stream have the same kind. */
 public final class KindDays {
     private final Set<Integer> streams = new HashSet<>();
     private final BitSet days = new BitSet();
-
-    /** Reads the times of documents. */
-    public interface TimeReader {
-        /** Returns the latest time that counts among the matching documents, or 0. */
-        long readLatest(Query query) throws IOException;
-    }
 
     /** Finds the days from 1970 until a time, for the kind with this code. */
     public KindDays(IndexReader index, String kind, long until) throws IOException {
@@ -58,17 +53,17 @@ public final class KindDays {
         return ByteBuffer.wrap(term.bytes).getInt(term.offset + at);
     }
 
-    /** Returns the latest time, or 0. It reads backwards, until not even a wall-clock time could be later. */
-    public long findLatest(TimeReader reader) throws IOException {
+    /** Returns the latest time that a function finds. It goes backwards, until no wall-clock time could be later. */
+    public long findLatest(IOFunction<Query, Long> readLatest) throws IOException {
         // A record whose time may change is stored under the smallest day.
-        long latest = reader.readLatest(match(List.of(Integer.MIN_VALUE, -1)));
+        long latest = readLatest.apply(match(List.of(Integer.MIN_VALUE, -1)));
         int day = days.length() - 1;
         for (int size = 2; day >= 0 && (day + 2) * Fix.DAY > latest; size *= 2) {
             List<Integer> some = new ArrayList<>();
             for (; day >= 0 && some.size() < size; day = days.previousSetBit(day - 1)) {
                 some.add(day);
             }
-            latest = Math.max(latest, reader.readLatest(match(some)));
+            latest = Math.max(latest, readLatest.apply(match(some)));
         }
         return latest;
     }
