@@ -2,19 +2,23 @@ package datapunk.lake.store.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Measurement;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.store.query.vitals.VitalAnswers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
@@ -29,6 +33,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +149,45 @@ class SeriesIT {
                     FaultException.class,
                     () -> lake.ask(
                             new Question.Series(owner, ObservationKind.HEART_RATE, Period.ALWAYS, Step.NONE, "UTC")));
+        }
+    }
+
+    @Test
+    void theStepsOfYearsNeedNoLookupForEachDay() throws SQLException {
+        int days = 1_000;
+        try (var lake = new KnownLake()) {
+            // Every other day has one total, which its rollup cannot replace.
+            lake.load(
+                    KnownLake.OWNER,
+                    "steps",
+                    IntStream.range(0, days)
+                            .mapToObj(day -> steps(WATCH, 0, -day * 1440, day % 2 == 0 ? 1440 : 5, day + 1))
+                            .toList());
+            var question = new VitalQuestions.Values(
+                    KnownLake.OWNER,
+                    Optional.of(ObservationKind.STEPS),
+                    Period.days(FIRST_DAY - days, FIRST_DAY + 1),
+                    VitalQuestions.Interval.YEAR,
+                    "UTC");
+            JsonObject withoutRollups = lake.json(question);
+            lake.updateIndex(KnownLake.OWNER);
+            assertEquals(withoutRollups, lake.json(question));
+            JsonArray years =
+                    withoutRollups.getJsonArray("series").getJsonObject(0).getJsonArray("points");
+            assertEquals(
+                    days * (days + 1) / 2,
+                    years.stream()
+                            .mapToInt(year -> ((JsonObject) year).getInteger("total"))
+                            .sum());
+            var handler = new QuestionHandler(lake.pool, ResultMemory.withDefaults());
+            for (String table : List.of("series", "rollup", "day_change")) {
+                long rows = handler.read(
+                                KnownLake.OWNER,
+                                snapshot ->
+                                        RowsRead.count(snapshot, () -> VitalAnswers.values(snapshot, question), table))
+                        .await();
+                assertTrue(rows < 1.1 * days, rows + " rows of " + table);
+            }
         }
     }
 

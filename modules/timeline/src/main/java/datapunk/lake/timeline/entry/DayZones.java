@@ -3,7 +3,6 @@ package datapunk.lake.timeline.entry;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +21,9 @@ public final class DayZones {
         }
 
         private long day(long instant) {
-            return LocalDate.ofInstant(Instant.ofEpochMilli(instant), zone).toEpochDay();
+            long offset =
+                    zone.getRules().getOffset(Instant.ofEpochMilli(instant)).getTotalSeconds();
+            return Math.floorDiv(instant + offset * 1000, Fix.DAY);
         }
     }
 
@@ -46,7 +47,11 @@ public final class DayZones {
 
     /** The zone of a wall-clock time, given as if it were UTC; empty if nothing is known about that day. */
     public Optional<ZoneId> ofWallClock(long time) {
-        return byDay.getOrDefault(Math.floorDiv(time, Fix.DAY), List.of()).stream()
+        List<Presence> known = byDay.getOrDefault(Math.floorDiv(time, Fix.DAY), List.of());
+        if (known.size() == 1) {
+            return Optional.of(known.getFirst().zone());
+        }
+        return known.stream()
                 .min(Comparator.comparingLong(
                         presence -> presence.distance(WallClock.toInstant(time, presence.zone()))))
                 .map(Presence::zone);

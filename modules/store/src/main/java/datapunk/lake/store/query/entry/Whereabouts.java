@@ -7,8 +7,14 @@ import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.DayZones;
 import datapunk.lake.timeline.entry.DayZones.Presence;
+import io.vertx.sqlclient.Row;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The time zones that the user was in around a period: by stays, or on days without one by fixes. Loads on demand. */
@@ -30,6 +36,27 @@ final class Whereabouts {
         this.source = source;
         this.period = new Period(period.from() - CONTEXT, period.to() + CONTEXT);
         this.viewer = viewer;
+    }
+
+    /** Loads the stays around each of some instants with one statement. */
+    static Map<Long, Whereabouts> loadAround(LakeSnapshot snapshot, List<Long> instants, ZoneId viewer) {
+        Map<Long, Whereabouts> all = new TreeMap<>();
+        instants.forEach(instant ->
+                all.put(instant, new Whereabouts(snapshot, new Period(instant, instant + 1), viewer)));
+        if (!all.isEmpty()) {
+            List<Row> rows = snapshot.rows(
+                    "entry_stays_around",
+                    all.keySet().toArray(Long[]::new),
+                    all.values().stream()
+                            .map(one -> ItemScan.time(one.period.from()))
+                            .toArray(OffsetDateTime[]::new),
+                    all.values().stream()
+                            .map(one -> ItemScan.time(one.period.to()))
+                            .toArray(OffsetDateTime[]::new));
+            Map<Long, List<Row>> byInstant = rows.stream().collect(Collectors.groupingBy(row -> row.getLong(4)));
+            all.forEach((instant, one) -> one.stays = one.readStays(byInstant.getOrDefault(instant, List.of())));
+        }
+        return all;
     }
 
     /** The zone of the request. */
@@ -59,16 +86,19 @@ final class Whereabouts {
 
     private DayZones stays() {
         if (stays == null) {
-            stays = new DayZones(
-                    source.rows("entry_stays", ItemScan.time(period.from()), ItemScan.time(period.to())).stream()
-                            .map(stay -> presence(
-                                    Math.max(stay.getLong(0), period.from()),
-                                    Math.min(stay.getLong(1), period.to()),
-                                    stay.getInteger(2),
-                                    stay.getInteger(3)))
-                            .toList());
+            stays = readStays(source.rows("entry_stays", ItemScan.time(period.from()), ItemScan.time(period.to())));
         }
         return stays;
+    }
+
+    private DayZones readStays(List<Row> rows) {
+        return new DayZones(rows.stream()
+                .map(stay -> presence(
+                        Math.max(stay.getLong(0), period.from()),
+                        Math.min(stay.getLong(1), period.to()),
+                        stay.getInteger(2),
+                        stay.getInteger(3)))
+                .toList());
     }
 
     private DayZones fixes() {

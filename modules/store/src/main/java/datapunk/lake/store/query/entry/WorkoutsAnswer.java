@@ -40,6 +40,7 @@ public final class WorkoutsAnswer {
     private final LakeSnapshot snapshot;
     private final VitalQuestions.Workouts question;
     private final Optional<Cursor> after;
+    private final Map<Long, Whereabouts> loaded = new HashMap<>();
 
     private WorkoutsAnswer(LakeSnapshot snapshot, VitalQuestions.Workouts question) {
         this.snapshot = snapshot;
@@ -51,11 +52,15 @@ public final class WorkoutsAnswer {
     public static Answer of(LakeSnapshot snapshot, VitalQuestions.Workouts question) {
         var answer = new WorkoutsAnswer(snapshot, question);
         List<List<Told>> workouts = answer.read();
+        List<List<Told>> page = workouts.subList(0, Math.min(workouts.size(), question.limit()));
+        if (question.infersZones()) {
+            answer.loadStays(page);
+        }
         Positions positions = EntriesAnswer.positions(snapshot, workouts);
         var unknown = new Whereabouts((_, _) -> List.of(), new Period(0, 0), ZoneId.of(question.zone()));
         return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("workouts");
-            for (List<Told> workout : workouts.subList(0, Math.min(workouts.size(), question.limit()))) {
+            for (List<Told> workout : page) {
                 out.writeStartObject();
                 EntriesAnswer.brief(
                         out, workout, question.infersZones() ? answer.around(workout.getFirst()) : unknown, positions);
@@ -127,9 +132,20 @@ public final class WorkoutsAnswer {
                         .orElse(true);
     }
 
+    /** A workout with a position has the zone of that position, and needs no stays. */
+    private void loadStays(List<List<Told>> workouts) {
+        List<Long> starts = workouts.stream()
+                .filter(workout -> workout.stream()
+                        .allMatch(told -> told.details().zoneOfPoint().isEmpty()))
+                .map(workout -> best(workout).start())
+                .toList();
+        loaded.putAll(Whereabouts.loadAround(snapshot, starts, ZoneId.of(question.zone())));
+    }
+
     private Whereabouts around(Told told) {
         long start = told.entry().start();
-        return new Whereabouts(snapshot, new Period(start, start + 1), ZoneId.of(question.zone()));
+        return loaded.getOrDefault(
+                start, new Whereabouts(snapshot, new Period(start, start + 1), ZoneId.of(question.zone())));
     }
 
     private static Entry best(List<Told> workout) {

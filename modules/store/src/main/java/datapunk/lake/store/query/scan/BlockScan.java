@@ -169,7 +169,7 @@ public final class BlockScan {
 
     /** The row in the binary format of COPY, as {@link BlockRows#read} expects it; columns not selected are null. */
     static byte[] content(Row row, int day, int wanted) {
-        int columns = row.size() - FIRST;
+        int columns = Math.min(wanted, row.size() - FIRST);
         int length = 8 + 4 * wanted;
         byte[][] values = new byte[columns][];
         for (int c = 0; c < columns; c++) {

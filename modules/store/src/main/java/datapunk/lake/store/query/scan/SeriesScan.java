@@ -26,9 +26,10 @@ import java.util.stream.Collectors;
 /** Reads the measurements of some days: as they are, or summed up from rollups where these are up to date. */
 public final class SeriesScan {
     private static final int CONTENT = 4;
-    private static final int AT = 4;
-    private static final int IS_COARSE = 9;
-    private static final int SIZE = 10;
+    private static final int FEED = 6;
+    private static final int ROLLUP = 7;
+    private static final int IS_COARSE = 8;
+    private static final int SIZE = 9;
     private static final int READ_AT_ONCE = 100_000;
 
     /** The memory of one step of a rollup. */
@@ -111,13 +112,13 @@ public final class SeriesScan {
                                 row.getLong(1), row.getInteger(2), row.getLong(3), row.getDouble(4)));
             }
         }
-        visit(snapshot, parts, day -> {
-            var totals = new ResentTotals(day.feed(), lowered.getOrDefault(day.feed(), Set.of()));
-            visitor.accept(new SourceDay<>(
-                    day.feed(),
-                    day.day(),
-                    totals.choose(DaySlice.whole(day.content())).table()));
-        });
+        visit(snapshot, parts, day -> visitor.accept(chooseCounted(day, lowered.getOrDefault(day.feed(), Set.of()))));
+    }
+
+    private static SourceDay<MeasurementTable> chooseCounted(
+            SourceDay<MeasurementTable> day, Set<ResentTotals.Total> lowered) {
+        var counted = new ResentTotals(day.feed(), lowered).choose(DaySlice.whole(day.content()));
+        return new SourceDay<>(day.feed(), day.day(), counted.table());
     }
 
     /** Sums up days that have no current rollup, in their order. @param days with the ids of their streams */
@@ -146,8 +147,8 @@ public final class SeriesScan {
         for (Row row : snapshot.rows("series_days", kind.code(), fromDay, toDay, (short) minutes, true)) {
             String feed = row.getString(1);
             int day = row.getInteger(2);
-            if (row.getBoolean(3)) {
-                found.add(new SourceDay<>(feed, day, rollup(row, minutes)));
+            if (row.getValue(3) != null) {
+                found.add(new SourceDay<>(feed, day, readRollup(row, 3, minutes)));
             } else {
                 places.add(found.size());
                 missing.add(new SourceDay<>(feed, day, row.getLong(0)));
@@ -177,11 +178,17 @@ public final class SeriesScan {
         List<SourceDay<StoredPart>> coarse = new ArrayList<>();
         for (Row row :
                 snapshot.rows("series_own_days", kind.code(), period.firstDay(), period.endDay(), kind.isCounter())) {
-            var day = new SourceDay<>(row.getString(1), row.getInteger(2), row.getLong(0));
-            if (row.getBoolean(3)) {
-                quarters.accept(new SourceDay<>(day.feed(), day.day(), rollup(row, RollupConsumer.QUARTER)));
+            var day = new SourceDay<>(row.getString(FEED), row.getInteger(1), row.getLong(0));
+            if (row.getValue(ROLLUP) != null) {
+                quarters.accept(
+                        new SourceDay<>(day.feed(), day.day(), readRollup(row, ROLLUP, RollupConsumer.QUARTER)));
             } else if (!row.getBoolean(IS_COARSE)) {
                 missing.add(day);
+            } else if (row.getValue(2) != null && !Feed.isLive(day.feed())) {
+                var table = new MeasurementTable(row.getInteger(SIZE));
+                BlockRows.MEASUREMENTS.read(
+                        new RowBytes(ByteBuffer.wrap(BlockScan.content(row, day.day(), CONTENT))), table);
+                raw.accept(chooseCounted(new SourceDay<>(day.feed(), day.day(), table), Set.of()));
             } else if (row.getInteger(SIZE) instanceof Integer size) {
                 coarse.add(new SourceDay<>(day.feed(), day.day(), new StoredPart(key(day), 0, 0, size, size)));
             } else {
@@ -193,17 +200,9 @@ public final class SeriesScan {
         sumUp(snapshot, missing, kind, RollupConsumer.QUARTER).forEach(quarters);
     }
 
-    private static Rollup rollup(Row row, int minutes) {
+    private static Rollup readRollup(Row row, int column, int minutes) {
+        var in = new RowBytes(ByteBuffer.wrap(LakeSnapshot.bytes(row, column)));
         return new Rollup(
-                minutes,
-                body(row, AT).int2sBody(),
-                body(row, AT + 1).int4sBody(0),
-                body(row, AT + 2).float8sBody(),
-                body(row, AT + 3).float8sBody(),
-                body(row, AT + 4).float8sBody());
-    }
-
-    private static RowBytes body(Row row, int column) {
-        return new RowBytes(ByteBuffer.wrap(LakeSnapshot.bytes(row, column)));
+                minutes, in.int2sBody(), in.int4sBody(0), in.float8sBody(), in.float8sBody(), in.float8sBody());
     }
 }

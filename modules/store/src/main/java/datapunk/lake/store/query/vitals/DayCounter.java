@@ -4,6 +4,7 @@ import datapunk.lake.model.Feed;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,6 +90,8 @@ final class DayCounter {
     }
 
     private static double sum(List<Sample> samples) {
-        return samples.stream().mapToDouble(Sample::value).sum();
+        var sum = new DoubleSummaryStatistics();
+        samples.forEach(sample -> sum.accept(sample.value()));
+        return sum.getSum();
     }
 }

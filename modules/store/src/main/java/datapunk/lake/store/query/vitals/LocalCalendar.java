@@ -9,6 +9,7 @@ import datapunk.lake.timeline.entry.DayZones;
 import datapunk.lake.timeline.life.Position;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,24 @@ final class LocalCalendar {
                                 new Position(stay.lon(), stay.lat()),
                                 _ -> WallClock.zoneAt(stay.lon() / 1e7, stay.lat() / 1e7))))
                 .toList();
-        return new LocalCalendar(new DayZones(presences), ZoneId.of(zone));
+        return new LocalCalendar(
+                new DayZones(keepNearTravel(presences, ZoneId.of(zone), period.firstDay())), ZoneId.of(zone));
+    }
+
+    /** Leaves out the presences that cannot change the zone of a day, because it has the fallback zone without them too. */
+    static List<DayZones.Presence> keepNearTravel(List<DayZones.Presence> presences, ZoneId fallback, int firstDay) {
+        var near = new BitSet();
+        for (DayZones.Presence presence : presences) {
+            if (!presence.zone().equals(fallback)) {
+                near.set(
+                        Math.max(0, utcDay(presence.start()) - firstDay - CONTEXT_DAYS),
+                        utcDay(presence.end()) - firstDay + CONTEXT_DAYS);
+            }
+        }
+        return presences.stream()
+                .filter(presence ->
+                        near.previousSetBit(utcDay(presence.end()) - firstDay) >= utcDay(presence.start()) - firstDay)
+                .toList();
     }
 
     /** The UTC day of an instant in milliseconds. */

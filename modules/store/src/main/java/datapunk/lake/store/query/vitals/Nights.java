@@ -61,10 +61,10 @@ final class Nights {
      */
     record Night(long start, long end, List<Span> spans, long awake) {
         long millis(State state) {
-            long placed = spans.stream()
-                    .filter(span -> span.state() == state)
-                    .mapToLong(span -> span.end() - span.start())
-                    .sum();
+            long placed = 0;
+            for (Span span : spans) {
+                placed += span.state() == state ? span.end() - span.start() : 0;
+            }
             return placed + (state == State.AWAKE ? awake : 0) - (state == State.ASLEEP ? awake : 0);
         }
 

@@ -1,7 +1,6 @@
 -- Each day of measurements of a kind ($2) between two UTC days ($3 to $4): its rollup by steps of $5 minutes, or, where
 -- that is not made or not up to date, nothing. $6: whether rollups are wanted at all.
-select b.stream, s.feed, b.day, r.at is not null, array_send(r.at), array_send(r.n), array_send(r.sum), array_send(r.min),
-       array_send(r.max)
+select b.stream, s.feed, b.day, array_send(r.at) || array_send(r.n) || array_send(r.sum) || array_send(r.min) || array_send(r.max)
 from stream s
 join (select distinct stream, day from series where shard_key = $1 and day >= $3 and day < $4) b on b.stream = s.id
 left join consumer c on c.shard_key = s.shard_key and c.name = 'rollups'
