@@ -1,5 +1,6 @@
 package datapunk.lake.mcp;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.mcp.tool.AnswerTool;
 import datapunk.lake.mcp.tool.Arguments;
@@ -101,6 +102,12 @@ final class ToolCatalogue {
         } else {
             LOG.log(Level.SEVERE, error, () -> "event=mcp-tool-failed tool=" + tool.name());
         }
-        return CallToolResult.builder().addTextContent(message).isError(true).build();
+        boolean isRefused =
+                error instanceof FaultException known && known.fault().category() == Fault.Category.USER;
+        return CallToolResult.builder()
+                .addTextContent(message)
+                .isError(true)
+                .meta(Map.of("lake/refused", isRefused))
+                .build();
     }
 }

@@ -142,6 +142,15 @@ class McpVerticleTest {
     }
 
     @Test
+    void onlyAFaultOfTheCallerIsMarkedAsRefused() {
+        for (Fault.Category category : Fault.Category.values()) {
+            rig.lake = _ -> Future.failedFuture(new Fault(category, "some-code", "No.").exception());
+            JsonObject meta = call("get_statistics", new JsonObject()).getJsonObject("_meta");
+            assertEquals(category == Fault.Category.USER, meta.getBoolean("lake/refused"), category::name);
+        }
+    }
+
+    @Test
     void aFaultOfTheLakeIsAnErrorResult() {
         rig.lake = _ ->
                 Future.failedFuture(Fault.outside("database-away", "Try again.").exception());

@@ -34,8 +34,9 @@ final class SweepClient implements AutoCloseable {
     private static final int PROBLEM_LENGTH = 300;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** A tool's error has no code, so only its text shows that the arguments were refused. */
-    private static final Pattern REFUSED_ARGUMENTS = Pattern.compile("(?i)at most|invalid|validation");
+    /** The MCP library and older builds show only in their text that arguments were refused. */
+    private static final Pattern REFUSED_ARGUMENTS =
+            Pattern.compile("(?i)\"lake/refused\":true|at most|invalid|validation");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
