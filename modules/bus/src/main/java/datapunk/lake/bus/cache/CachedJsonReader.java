@@ -1,6 +1,7 @@
 package datapunk.lake.bus.cache;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.UnreadBody;
@@ -13,7 +14,12 @@ import java.io.UncheckedIOException;
 
 /** Reads query results through the cache for one request, within the memory for results. Calls block. */
 public final class CachedJsonReader {
-    private static final JsonFactory JSON = new JsonFactory();
+    /** One string can hold a table of the whole timeline. The memory for results is its limit. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     /** Parsed JSON takes about this many times the memory of its text. */
     private static final long PARSED_SIZE = 4;
