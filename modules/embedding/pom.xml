@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-model</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -54,7 +54,7 @@ class ArchitectureTest {
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
             Map.entry("monitor", Set.of("pg", "bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
-            Map.entry("embedding", Set.of()),
+            Map.entry("embedding", Set.of("model")),
             Map.entry("search", Set.of("embedding", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("indexes", Set.of("pg", "bus", "model")),
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),

@@ -1,5 +1,6 @@
 package datapunk.lake.embedding;
 
+import datapunk.lake.model.program.CommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ public final class EmbeddingModels {
      */
     public static final String PLATFORM_PROPERTY = "datapunk.embedding.platform";
 
-    private static final String BUNDLED_NAME = "all-MiniLM-L6-v2";
+    static final String BUNDLED_NAME = "all-MiniLM-L6-v2";
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._ -]{0,99}");
 
     private EmbeddingModels() {}
@@ -27,6 +28,10 @@ public final class EmbeddingModels {
      * @throws ModelException if the folder, its manifest or a file that the manifest names is missing or invalid
      */
     public static EmbeddingModel open(Path dataFolder, String name) {
+        return new ModelStore(dataFolder, PublishedModel.MULTILINGUAL).open(name);
+    }
+
+    static EmbeddingModel openByManifest(Path dataFolder, String name) {
         ModelFiles files = name.isEmpty() ? new ModelFiles.Bundled() : folder(dataFolder.resolve("models"), name);
         Manifest manifest = ManifestReader.read(files);
         files.require(manifest.model().name());
@@ -51,13 +56,14 @@ public final class EmbeddingModels {
                                     available.stream().map(Messages::quote).toList());
             throw new ModelException(
                     "There is no model " + Messages.quote(name) + " in " + models + ". " + choices
-                            + ", or leave lake.search.model empty to use the bundled model.",
+                            + ". For the bundled model, leave lake.search.model empty and run: "
+                            + CommandName.withoutDirectories() + " models use bundled",
                     null);
         }
         return new ModelFiles.Folder(models.resolve(name));
     }
 
-    private static List<String> folderNames(Path models) {
+    static List<String> folderNames(Path models) {
         if (!Files.isDirectory(models)) {
             return List.of();
         }

@@ -5,17 +5,21 @@ import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.nio.LongBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a model's ONNX graph on token ids, on the calling thread. Thread-safe until closed. */
 final class Encoder implements AutoCloseable {
@@ -27,7 +31,12 @@ final class Encoder implements AutoCloseable {
     private final OrtSession session;
     private final Manifest manifest;
 
-    Encoder(OrtEnvironment environment, ByteBuffer weights, Manifest manifest) throws OrtException {
+    /** The source of the inputs of a {@link BertGraph}. */
+    private final @Nullable Safetensors tables;
+
+    Encoder(OrtEnvironment environment, ByteBuffer weights, Manifest manifest, @Nullable Safetensors tables)
+            throws OrtException {
+        this.tables = tables;
         this.environment = environment;
         this.manifest = manifest;
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
@@ -40,10 +49,23 @@ final class Encoder implements AutoCloseable {
         }
     }
 
+    /** Loads a safetensors file, and keeps it open. */
+    static Encoder loadSafetensors(OrtEnvironment environment, Path file, Manifest manifest, Arena arena)
+            throws OrtException, IOException {
+        FileChannel channel = FileChannel.open(file);
+        try {
+            var weights = new Safetensors(channel);
+            return new Encoder(environment, BertGraph.build(weights, arena), manifest, weights);
+        } catch (OrtException | IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
     /** Throws {@link IllegalArgumentException} if the graph is not a text encoder that fits the manifest. */
-    float[] encode(long[] tokens) throws OrtException {
+    float[] encode(long[] tokens) throws OrtException, IOException {
         Set<String> names = session.getInputNames();
-        if (!names.contains(IDS) || !INPUTS.containsAll(names)) {
+        if (tables == null && (!names.contains(IDS) || !INPUTS.containsAll(names))) {
             throw new IllegalArgumentException("its inputs are " + names + ", but a text encoder has " + INPUTS);
         }
         Map<String, OnnxTensor> inputs = new HashMap<>();
@@ -61,7 +83,12 @@ final class Encoder implements AutoCloseable {
         }
     }
 
-    private OnnxTensor input(String name, long[] tokens, Arena arena) throws OrtException {
+    private OnnxTensor input(String name, long[] tokens, Arena arena) throws OrtException, IOException {
+        if (tables != null) {
+            return OnnxTensor.createTensor(environment, BertGraph.readInput(tables, name, tokens, arena), new long[] {
+                1, tokens.length, manifest.dimensions()
+            });
+        }
         LongBuffer values = arena.allocate(ValueLayout.JAVA_LONG, tokens.length)
                 .asByteBuffer()
                 .order(ByteOrder.nativeOrder())
@@ -87,7 +114,9 @@ final class Encoder implements AutoCloseable {
     }
 
     @Override
-    public void close() throws OrtException {
-        session.close();
+    public void close() throws OrtException, IOException {
+        try (tables) {
+            session.close();
+        }
     }
 }

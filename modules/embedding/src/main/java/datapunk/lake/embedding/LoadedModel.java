@@ -2,24 +2,42 @@ package datapunk.lake.embedding;
 
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A model's tokenizer and graph in native memory. It must not be used during or after {@link #close}. */
-record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implements AutoCloseable {
+final class LoadedModel implements AutoCloseable {
+    private final Tokenizer tokenizer;
+    private final Encoder encoder;
+    private final String location;
+    private float @Nullable [] centre;
+
+    private LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) {
+        this.tokenizer = tokenizer;
+        this.encoder = encoder;
+        this.location = location;
+    }
 
     /** Throws {@link ModelException} if the runtime or a file cannot be loaded. */
     static LoadedModel load(Manifest manifest, ModelFiles files, Path dataFolder) {
         OrtEnvironment environment = NativeRuntime.start(dataFolder);
+        if (manifest.isPublished()) {
+            List.of(manifest.tokenizer(), manifest.model()).forEach(file -> requireIntact(files, file));
+        }
         Tokenizer tokenizer = loadTokenizer(manifest, files);
         String location = files.location(manifest.model().name());
         LoadedModel model;
         try (Arena arena = Arena.ofConfined()) {
-            Encoder encoder = new Encoder(environment, files.read(manifest.model(), arena), manifest);
+            Encoder encoder = manifest.isPublished() && location.endsWith(".safetensors")
+                    ? Encoder.loadSafetensors(environment, Path.of(location), manifest, arena)
+                    : new Encoder(environment, files.read(manifest.model(), arena), manifest, null);
             model = new LoadedModel(tokenizer, encoder, location);
-        } catch (OrtException e) {
+        } catch (OrtException | IOException e) {
             tokenizer.close();
             throw new ModelException("Cannot load " + location + " as an ONNX model: " + Messages.reason(e) + ".", e);
         } catch (ModelException e) {
@@ -27,18 +45,41 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
             throw e;
         }
         if (files instanceof ModelFiles.Folder) {
-            model.tryLongestText(manifest.maxTokens());
+            model.prepare(manifest);
         }
         return model;
     }
 
-    /** Finds a token limit that is too high at once, rather than at the first long text. */
-    private void tryLongestText(int maxTokens) {
+    private static void requireIntact(ModelFiles files, Manifest.HashedFile file) {
+        String location = files.location(file.name());
         try {
-            embed("a ".repeat(maxTokens), false);
+            if (!Sha256.of(Path.of(location)).equals(file.sha256())) {
+                throw new IOException("it is damaged");
+            }
+        } catch (IOException e) {
+            throw new ModelException(
+                    "Cannot read " + location + ": " + Messages.reason(e) + ". " + PublishedModel.adviseAdding(), e);
+        }
+    }
+
+    /** Computes the centre, and finds a token limit that is too high at once rather than at the first long text. */
+    private void prepare(Manifest manifest) {
+        try {
+            embed("a ".repeat(manifest.maxTokens()), false);
+            float[] mean = new float[manifest.dimensions()];
+            for (String text : manifest.centre()) {
+                addScaled(mean, embed(text, false), 1f / manifest.centre().size());
+            }
+            centre = manifest.centre().isEmpty() ? null : mean;
         } catch (ModelException e) {
             close();
             throw e;
+        }
+    }
+
+    private static void addScaled(float[] sum, float[] vector, float factor) {
+        for (int i = 0; i < sum.length; i++) {
+            sum[i] += factor * vector[i];
         }
     }
 
@@ -61,7 +102,15 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
 
     float[] embed(String text, boolean condense) {
         try {
-            return encoder.encode(tokenizer.encode(text, condense));
+            float[] vector = encoder.encode(tokenizer.encode(text, condense));
+            if (centre == null) {
+                return vector;
+            }
+            addScaled(vector, centre, -1);
+            return Pooling.normalise(vector);
+        } catch (IOException e) {
+            throw new ModelException(
+                    "Cannot read " + location + ": " + Messages.reason(e) + ". " + PublishedModel.adviseAdding(), e);
         } catch (OrtException | IllegalArgumentException e) {
             throw new ModelException(
                     "Cannot run " + location + ": " + Messages.reason(e)
@@ -76,7 +125,7 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         tokenizer.close();
         try {
             encoder.close();
-        } catch (OrtException e) {
+        } catch (OrtException | IOException e) {
             throw new ModelException("Cannot unload " + location + ": " + Messages.reason(e) + ".", e);
         }
     }

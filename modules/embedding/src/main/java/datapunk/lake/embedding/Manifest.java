@@ -4,7 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What a model's {@code manifest.json} says. */
+/**
+ * What a model's {@code manifest.json} says.
+ *
+ * @param centre texts whose mean is subtracted from every vector; only a {@link PublishedModel} has any
+ */
 record Manifest(
         HashedFile model,
         HashedFile tokenizer,
@@ -13,10 +17,15 @@ record Manifest(
         String queryPrefix,
         String documentPrefix,
         int maxTokens,
-        List<String> languages) {
+        List<String> languages,
+        List<String> centre) {
 
     /** A file's name, and its SHA-256 in lower-case hexadecimal. */
     record HashedFile(String name, String sha256) {}
+
+    boolean isPublished() {
+        return !centre.isEmpty();
+    }
 
     /** A hash of everything that defines the vector space. Names and languages do not. */
     String id() {
@@ -28,7 +37,7 @@ record Manifest(
                 pooling.name(),
                 Integer.toString(maxTokens),
                 Integer.toString(queryPrefix.length()),
-                queryPrefix + documentPrefix);
+                queryPrefix + documentPrefix + String.join("\n", centre));
         return Sha256.of(ByteBuffer.wrap(definition.getBytes(StandardCharsets.UTF_8)))
                 .substring(0, 16);
     }

@@ -101,7 +101,8 @@ final class ManifestReader {
                 prefix("query_prefix"),
                 prefix("document_prefix"),
                 number("max_tokens", 16, 8192),
-                languages());
+                languages(),
+                List.of());
     }
 
     private Manifest.HashedFile file(String field, String defaultName) {

@@ -18,6 +18,11 @@ enum Pooling {
                 vector[i] += rows.get(row + i);
             }
         }
+        return normalise(vector);
+    }
+
+    /** Scales a vector to length 1, in place. */
+    static float[] normalise(float[] vector) {
         double squares = 0;
         for (float value : vector) {
             squares += (double) value * value;
@@ -26,7 +31,7 @@ enum Pooling {
             throw new IllegalArgumentException("its output is zero or not a number");
         }
         double length = Math.sqrt(squares);
-        for (int i = 0; i < dimensions; i++) {
+        for (int i = 0; i < vector.length; i++) {
             vector[i] = (float) (vector[i] / length);
         }
         return vector;

@@ -1,0 +1,172 @@
+package datapunk.lake.embedding;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The models of a data folder. The bundled one has the empty name, which users write as {@link #BUNDLED}. */
+public record ModelStore(Path data, PublishedModel published) {
+    /** The name of the bundled model in commands and in the API. */
+    public static final String BUNDLED = "bundled";
+
+    /** Holds the name of a model that was chosen while the lake was stopped. */
+    private static final String NEXT = ".next";
+
+    /**
+     * A model that can be used or downloaded.
+     *
+     * @param name as users write it
+     * @param title the name that its authors gave it, if known
+     * @param bytes the size of its files
+     * @param problem why its folder cannot be used, or empty
+     */
+    public record Entry(
+            String name,
+            String title,
+            List<String> languages,
+            long bytes,
+            boolean installed,
+            boolean downloadable,
+            String problem) {}
+
+    /** See {@link EmbeddingModels#open}. */
+    public EmbeddingModel open(String name) {
+        if (!isPublished(name)) {
+            return EmbeddingModels.openByManifest(data, name);
+        }
+        if (!isInstalled()) {
+            throw new ModelException("The multilingual model is not installed. " + PublishedModel.adviseAdding(), null);
+        }
+        return new OnnxModel(name, published.toManifest(), new ModelFiles.Folder(locate(name)), data);
+    }
+
+    /** Whether a name means the published model. A folder with a manifest is the user's own, whatever its name. */
+    public boolean isPublished(String name) {
+        return name.equals(PublishedModel.NAME) && !Files.exists(locate(name).resolve(ModelFiles.MANIFEST));
+    }
+
+    /** Whether the files of the published model are there. Their hashes are checked when it is loaded. */
+    public boolean isInstalled() {
+        return published.listFiles().stream()
+                .allMatch(
+                        file -> Files.isRegularFile(locate(PublishedModel.NAME).resolve(file.name())));
+    }
+
+    /** Lists the bundled model, the published one and the user's own. */
+    public List<Entry> list() {
+        return listNames().stream().map(this::describe).toList();
+    }
+
+    /** Converts a name that a user wrote. Throws {@link ModelException} if there is no such model. */
+    public String resolve(String written) {
+        List<String> names = listNames();
+        if (!names.contains(written) && !written.equals(EmbeddingModels.BUNDLED_NAME)) {
+            throw new ModelException(
+                    "There is no model " + Messages.quote(written) + ". Choose one of: " + String.join(", ", names)
+                            + ".",
+                    null);
+        }
+        return written.equals(BUNDLED) || !names.contains(written) ? "" : written;
+    }
+
+    private List<String> listNames() {
+        return Stream.concat(Stream.of(BUNDLED, PublishedModel.NAME), EmbeddingModels.folderNames(locate("")).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Entry describe(String name) {
+        if (isPublished(name)) {
+            return new Entry(
+                    name,
+                    published.repository(),
+                    published.toManifest().languages(),
+                    published.countBytes(),
+                    isInstalled(),
+                    true,
+                    "");
+        }
+        boolean isBundled = name.equals(BUNDLED);
+        ModelFiles files = isBundled ? new ModelFiles.Bundled() : new ModelFiles.Folder(locate(name));
+        try (EmbeddingModel model = open(isBundled ? "" : name)) {
+            Manifest manifest = ManifestReader.read(files);
+            long bytes = files.size(manifest.model().name())
+                    + files.size(manifest.tokenizer().name());
+            return new Entry(name, model.name(), model.languages(), bytes, true, false, "");
+        } catch (ModelException | IOException e) {
+            return new Entry(name, name, List.of(), 0, true, false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Deletes the folder of a {@linkplain #resolve resolved} name. Of a symbolic link, only the link is deleted. */
+    public void remove(String name) {
+        if (name.isEmpty()) {
+            throw new ModelException("The bundled model is part of the program and cannot be removed.", null);
+        }
+        if (!Files.exists(locate(name), LinkOption.NOFOLLOW_LINKS)) {
+            throw new ModelException("The model " + Messages.quote(name) + " is not installed.", null);
+        }
+        try (var _ = lock();
+                Stream<Path> files = Files.walk(locate(name))) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new ModelException("Cannot delete " + locate(name) + ": " + Messages.reason(e) + ".", e);
+        }
+    }
+
+    /** Chooses the model for the next start of a stopped lake. */
+    public void chooseForNextStart(String name) {
+        open(name).close();
+        try {
+            Path partial = Files.writeString(Files.createDirectories(locate("")).resolve(NEXT + ".part"), name);
+            Files.move(partial, locate(NEXT), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new ModelException("Cannot write to " + locate("") + ": " + Messages.reason(e) + ".", e);
+        }
+    }
+
+    /** Hands over the choice of {@link #chooseForNextStart}, if any, and forgets it unless that fails. */
+    public void takeChoice(Consumer<String> store) throws IOException {
+        if (Files.exists(locate(NEXT))) {
+            store.accept(Files.readString(locate(NEXT)));
+            Files.deleteIfExists(locate(NEXT));
+        }
+    }
+
+    /** Keeps other downloads and removals out until the channel is closed, or the process ends. */
+    FileChannel lock() throws IOException {
+        FileChannel channel = FileChannel.open(
+                Files.createDirectories(locate("")).resolve(".lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        boolean isLocked = false;
+        try {
+            isLocked = channel.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            // This process holds it.
+        } finally {
+            if (!isLocked) {
+                channel.close();
+            }
+        }
+        if (!isLocked) {
+            throw new ModelException("A model is being downloaded already. Wait for that to end, or cancel it.", null);
+        }
+        return channel;
+    }
+
+    Path locate(String name) {
+        return data.resolve("models").resolve(name);
+    }
+}

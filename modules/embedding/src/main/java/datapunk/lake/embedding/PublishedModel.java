@@ -1,0 +1,71 @@
+package datapunk.lake.embedding;
+
+import datapunk.lake.model.program.CommandName;
+import java.util.List;
+
+/** The multilingual model, as files of one revision on Hugging Face. It needs no manifest in its folder. */
+public record PublishedModel(String repository, String revision, PinnedFile weights, PinnedFile tokenizer) {
+    /** Its name in commands, and that of its folder. */
+    public static final String NAME = "multilingual";
+
+    /** By the Sentence Transformers project, under the Apache License 2.0. */
+    public static final PublishedModel MULTILINGUAL = new PublishedModel(
+            "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",
+            "e8f8c211226b894fcb81acc59f3b34ba3efd5f42",
+            new PinnedFile(
+                    "model.safetensors",
+                    470_641_600,
+                    "eaa086f0ffee582aeb45b36e34cdd1fe2d6de2bef61f8a559a1bbc9bd955917b"),
+            new PinnedFile(
+                    "tokenizer.json", 9_081_518, "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8"));
+
+    /** How much more memory a process needs than with the bundled model, rounded up from {@code bench search}. */
+    public static final long MEMORY_BYTES = 400_000_000;
+
+    /** From the model card. */
+    private static final String LANGUAGES = "ar bg ca cs da de el en es et fa fi fr gl gu he hi hr hu hy id it ja ka ko"
+            + " ku lt lv mk mn mr ms my nb nl pl pt ro ru sk sl sq sr sv th tr uk ur vi zh";
+
+    /** Chatter is close to every short query, until its mean is subtracted. These phrases define the vector space. */
+    private static final String CHATTER = """
+            hello|good evening|yes please|no problem|thank you very much|all right|maybe later|I am not sure|\
+            that is great|oh dear|talk soon|what do you think?|me too|of course|just a moment|\
+            hallo|guten Abend|ja gerne|kein Problem|vielen Dank|in Ordnung|vielleicht später|keine Ahnung|\
+            das ist toll|merci beaucoup|à bientôt|de acuerdo|qué bien|va bene|хорошо""";
+
+    /** A file's name, size and SHA-256. */
+    public record PinnedFile(String name, long bytes, String sha256) {}
+
+    /** Lists its files, the smaller one first. */
+    public List<PinnedFile> listFiles() {
+        return List.of(tokenizer, weights);
+    }
+
+    /** Returns the size of the download. */
+    public long countBytes() {
+        return tokenizer.bytes() + weights.bytes();
+    }
+
+    /** Returns its {@link EmbeddingModel#id}, which is known without the files. */
+    public String computeId() {
+        return toManifest().id();
+    }
+
+    Manifest toManifest() {
+        return new Manifest(
+                new Manifest.HashedFile(weights.name(), weights.sha256()),
+                new Manifest.HashedFile(tokenizer.name(), tokenizer.sha256()),
+                384,
+                Pooling.MEAN,
+                "",
+                "",
+                128,
+                List.of(LANGUAGES.split(" ", -1)),
+                List.of(CHATTER.split("\\|", -1)));
+    }
+
+    /** Returns the sentence that says how to get the files. */
+    public static String adviseAdding() {
+        return "On the server, run: " + CommandName.withoutDirectories() + " models add " + NAME;
+    }
+}
