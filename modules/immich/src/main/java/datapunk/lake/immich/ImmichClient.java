@@ -3,6 +3,7 @@ package datapunk.lake.immich;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.immich.ImmichApi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -88,14 +89,29 @@ final class ImmichClient {
     /** A paused video keeps its connection idle, and must not make thumbnails wait. */
     private final HttpClient videos;
 
+    private final RequestScope scope;
+
     ImmichClient(Vertx vertx) {
         this.vertx = vertx;
+        this.scope = RequestScope.NONE;
         this.client = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(10_000).setReadIdleTimeout(IDLE_SECONDS),
                 new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
         this.videos = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(10_000),
                 new PoolOptions().setHttp1MaxSize(VIDEO_CONNECTIONS).setMaxWaitQueueSize(WAITING));
+    }
+
+    private ImmichClient(ImmichClient shared, RequestScope scope) {
+        this.vertx = shared.vertx;
+        this.client = shared.client;
+        this.videos = shared.videos;
+        this.scope = scope;
+    }
+
+    /** A client with the same connections, whose requests are cancelled when a scope closes. */
+    ImmichClient withScope(RequestScope other) {
+        return new ImmichClient(this, other);
     }
 
     Future<User> user(Server server) {
@@ -175,17 +191,38 @@ final class ImmichClient {
         return send(
                 server,
                 new Request(HttpMethod.POST, "/search/metadata", "asset.read", search.toBuffer(), Set.of()),
-                response -> json(server, response).map(result -> {
-                    if (!(result.getValue("assets") instanceof JsonObject assets
-                            && assets.getValue("items") instanceof JsonArray items
-                            && items.stream().allMatch(JsonObject.class::isInstance))) {
-                        throw notImmich(server);
-                    }
-                    return new Page(
-                            items.stream().map(JsonObject.class::cast).toList(),
-                            Optional.ofNullable(items.isEmpty() ? null : assets.getValue(next))
-                                    .map(String::valueOf));
-                }));
+                response -> json(server, response).map(result -> readPage(server, result, next)));
+    }
+
+    /** The assets that are closest to a subject, the best first. */
+    Future<List<JsonObject>> searchSmart(Server server, JsonObject search) {
+        var request = new Request(HttpMethod.POST, "/search/smart", "asset.read", search.toBuffer(), Set.of(400, 500));
+        return send(server, request, response -> switch (response.statusCode()) {
+            case 400 ->
+                body(server, response).map(body -> {
+                    throw failed(
+                            body.toString().contains("Smart search is not enabled")
+                                    ? "Smart search is turned off in Immich. Turn it on there under Administration, Settings, Machine Learning Settings."
+                                    : "Immich refused the search with status 400. Its version may not be supported.");
+                });
+            case 500 ->
+                throw failed("Immich could not run the search. Check that its machine learning service is running.");
+            default ->
+                json(server, response)
+                        .map(result -> readPage(server, result, "nextPage").assets());
+        });
+    }
+
+    private static Page readPage(Server server, JsonObject result, String next) {
+        if (!(result.getValue("assets") instanceof JsonObject assets
+                && assets.getValue("items") instanceof JsonArray items
+                && items.stream().allMatch(JsonObject.class::isInstance))) {
+            throw notImmich(server);
+        }
+        return new Page(
+                items.stream().map(JsonObject.class::cast).toList(),
+                Optional.ofNullable(items.isEmpty() ? null : assets.getValue(next))
+                        .map(String::valueOf));
     }
 
     /** Empty only if Immich says that it is gone or locked, which it does with status 400. A proxy's error page fails. */
@@ -282,12 +319,16 @@ final class ImmichClient {
         return vertx.executeBlocking(() -> address(server.host()), false)
                 .map(address -> SocketAddress.inetSocketAddress(new InetSocketAddress(address, options.getPort())))
                 .compose(address -> pool.request(options.setServer(address)))
-                .compose(open -> (request.body().length() > 0 ? open.send(request.body()) : open.send())
-                        .compose(response -> response.statusCode() == 200
-                                        || request.accepted().contains(response.statusCode())
-                                ? read.apply(response)
-                                : Future.<T>failedFuture(refused(server, request, response.statusCode())))
-                        .onFailure(_ -> open.reset()))
+                .compose(open -> {
+                    Runnable removal = scope.onClose(open::reset);
+                    return (request.body().length() > 0 ? open.send(request.body()) : open.send())
+                            .compose(response -> response.statusCode() == 200
+                                            || request.accepted().contains(response.statusCode())
+                                    ? read.apply(response)
+                                    : Future.<T>failedFuture(refused(server, request, response.statusCode())))
+                            .andThen(_ -> removal.run())
+                            .onFailure(_ -> open.reset());
+                })
                 .recover(error -> Future.failedFuture(explain(server, error)));
     }
 

@@ -81,6 +81,11 @@ final class ImmichVerticle extends VerticleBase {
                 asked -> fetch(
                         asked.asset(),
                         server -> client.video(server, asked.asset().id(), asked.range())));
+        bus.answer(
+                ImmichApi.SET_SEARCH,
+                asked -> servers.change("set_search", asked.owner().shard(), asked.enabled())
+                        .map(Done.DONE));
+        bus.answer(ImmichApi.SEARCH, new SmartSearch(servers, new ImmichClient(vertx))::search);
         bus.subscribe(AccountApi.UNFENCED, _ -> job.request());
         bus.subscribe(IngestApi.FINISHED, _ -> finished.release());
         job.request();

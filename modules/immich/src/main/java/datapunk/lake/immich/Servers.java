@@ -58,11 +58,23 @@ final class Servers {
     }
 
     Future<Server> of(Owner owner) {
+        return reads.list("server", Servers::readServer, owner.shard()).map(Servers::required);
+    }
+
+    /** The server, if queries may be sent to it. */
+    Future<Optional<Server>> findSearchable(Owner owner) {
+        return reads.list("search_server", Servers::readServer, owner.shard())
+                .map(found -> found.stream().findFirst());
+    }
+
+    private static Server readServer(Row row) {
+        return new Server(row.getString(0), row.getString(1), row.getBoolean(2));
+    }
+
+    /** The photos that show some items, in the same order and each once. */
+    Future<List<ItemId>> findPhotos(Owner owner, List<UUID> items) {
         return reads.list(
-                        "server",
-                        row -> new Server(row.getString(0), row.getString(1), row.getBoolean(2)),
-                        owner.shard())
-                .map(Servers::required);
+                "photos", row -> new ItemId(row.getLong(0), row.getUUID(1)), owner.shard(), items.toArray(UUID[]::new));
     }
 
     Future<ImmichApi.Status> status(Owner owner) {
@@ -74,7 +86,8 @@ final class Servers {
                                 row.getLong(2),
                                 instant(row, 3),
                                 Optional.ofNullable(row.getString(4)),
-                                List.of(row.getArrayOfStrings(5))),
+                                List.of(row.getArrayOfStrings(5)),
+                                row.getBoolean(6)),
                         owner.shard())
                 .map(List::getFirst);
     }

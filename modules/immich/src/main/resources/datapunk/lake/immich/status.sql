@@ -3,6 +3,7 @@ select case when s.url is null then 'DISCONNECTED' when s.removing then 'REMOVIN
        s.url,
        (select coalesce(sum(keys), 0) from item_day
         where shard_key = $1 and stream = (select id::int from stream where shard_key = $1 and feed = 'immich' and kind = 'media')),
-       s.synced, s.problem, coalesce(case when not s.removing then s.missing_permissions end, '{}')
+       s.synced, s.problem, coalesce(case when not s.removing then s.missing_permissions end, '{}'),
+       coalesce(s.smart_search and not s.removing, false)
 from (select) one
 left join immich_server s on s.shard_key = $1

@@ -7,6 +7,7 @@ import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
@@ -62,6 +63,7 @@ final class SearchVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         bus.answer(SearchApi.SEARCH, this::search);
+        bus.answer(ImmichSearchApi.SEARCH, new ImmichSearch(bus, accounts, threads)::search);
         bus.answer(
                 SearchApi.READ,
                 request -> submit(request.owner(), account -> {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Owner;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.Pipe;
@@ -46,7 +47,28 @@ public final class ImmichApi {
     /** Returns the ID of an asset whose time has changed, or that of the primary asset of its stack. */
     public static final Call<FindAsset, Current> FIND_CURRENT = new Call<>("immich.current.find", SHORT);
 
+    /** Allows or forbids {@link #SEARCH}. Connecting another address forbids it again. */
+    public static final Call<SetSearch, Done> SET_SEARCH = new Call<>("immich.search.set", SHORT);
+
+    /** Sends a subject to Immich's smart search, and returns the closest photos; none unless that is allowed. */
+    public static final Call<SearchPhotos, RankedPhotos> SEARCH = new Call<>("immich.photos.search", SHORT);
+
     private ImmichApi() {}
+
+    /** Sets the switch for smart search. */
+    public record SetSearch(Owner owner, boolean enabled) implements BusMessage {}
+
+    /**
+     * Requests the photos that show a subject.
+     *
+     * @param language of the subject, such as {@code de}
+     * @param size how many assets Immich lists, at most 1,000
+     */
+    public record SearchPhotos(Owner owner, String subject, Optional<String> language, Period taken, int size)
+            implements BusMessage {}
+
+    /** The IDs of the lake's photos, at their stored times. The best match is first. */
+    public record RankedPhotos(List<ItemId> photos) implements BusMessage {}
 
     /** Requests a connection. */
     public record Connect(Owner owner, String url, String apiKey) implements BusMessage {
@@ -86,7 +108,8 @@ public final class ImmichApi {
             long assets,
             Optional<Instant> synced,
             Optional<String> problem,
-            List<String> missingPermissions)
+            List<String> missingPermissions,
+            boolean smartSearch)
             implements BusMessage {}
 
     /** A photo or video in Immich. Its size is 0 if it is unknown. */

@@ -100,6 +100,11 @@ public final class Search {
         return FilterParser.parse(request.text(), new KnownNames(chosen, places, persons, showsPlaces()), now);
     }
 
+    /** The photos that pass the filters of this search, for Immich to rank. */
+    public PhotoCandidates selectPhotos() {
+        return new PhotoCandidates(request, matcher, words.constraints(), parsed.meaning());
+    }
+
     /** The whole record of a result. */
     public static SearchApi.FoundRecord read(SearchApi.ReadRecord request, IndexSnapshot snapshot) throws IOException {
         var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));

@@ -92,7 +92,8 @@ public final class Schema {
             "V077_conversation_counts",
             "V078_timeline_packs",
             "V079_way_tiles",
-            "V080_photo_counts");
+            "V080_photo_counts",
+            "V081_immich_search");
 
     private Schema() {}
 
