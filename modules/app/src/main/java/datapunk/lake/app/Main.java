@@ -14,6 +14,7 @@ public final class Main {
     public static void main(String[] args) {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.JULLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true"); // SystemResolver takes its place.
+        System.setProperty("jdk.http.auth.tunneling.disabledSchemes", ""); // HTTPS_PROXY may have a password.
         ServerNameProvider.install();
         SystemLocale.avoidAsciiOutput();
         if (System.getProperty(CommandName.PROPERTY) == null) {
