@@ -2,6 +2,8 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.search.EmbeddingPart;
+import datapunk.lake.bench.search.LanguagesPart;
+import datapunk.lake.bench.search.MixedParagraphs;
 import datapunk.lake.bench.search.RecallPart;
 import datapunk.lake.bench.search.RelevancePart;
 import datapunk.lake.bench.search.ScalePart;
@@ -43,7 +45,8 @@ final class SearchBench extends ServerBench {
         RELEVANCE,
         RECALL,
         SCALE,
-        EMBEDDING
+        EMBEDDING,
+        LANGUAGES
     }
 
     @Option(
@@ -67,6 +70,12 @@ final class SearchBench extends ServerBench {
 
     @Option(names = "--model", paramLabel = "FOLDER", description = "A model to use instead of the bundled one.")
     private @Nullable Path modelFolder;
+
+    @Option(names = "--xquad", paramLabel = "FOLDER", description = "Folder with xquad.*.json for LANGUAGES.")
+    private @Nullable Path xquadFolder;
+
+    @Option(names = "--language", paramLabel = "CODE", description = "The language of --xquad beside English (de).")
+    private @Nullable String language;
 
     @Option(names = "--emails", paramLabel = "FOLDER", description = "Folder with *.mbox files for EMBEDDING.")
     private @Nullable Path emailFolder;
@@ -97,10 +106,11 @@ final class SearchBench extends ServerBench {
         int queryCount = size("--queries", queries, quick ? 40 : 200, 1);
         Optional<TestCollection> collection = collection();
         List<Path> mailboxes = mailboxes();
+        Optional<MixedParagraphs> paragraphs = paragraphs();
         for (Part part : Part.values()) {
             boolean hasInput = switch (part) {
                 case RELEVANCE, RECALL -> collection.isPresent();
-                case SCALE -> true;
+                case SCALE, LANGUAGES -> true;
                 case EMBEDDING -> !mailboxes.isEmpty();
             };
             if (parts.isEmpty() ? !hasInput : !parts.contains(part)) {
@@ -116,6 +126,7 @@ final class SearchBench extends ServerBench {
                     case RECALL -> RecallPart.measure(run, collection.orElseThrow(), embeddingCount, queryCount);
                     case SCALE -> new ScalePart(run, textCount, queryCount).measure();
                     case EMBEDDING -> EmbeddingPart.measure(run, mailboxes, Objects.requireNonNull(baselineJar));
+                    case LANGUAGES -> LanguagesPart.measure(run, paragraphs, collection, modelFolder != null);
                 }
             } catch (SQLException e) {
                 throw new IOException(e);
@@ -148,15 +159,39 @@ final class SearchBench extends ServerBench {
         return mailboxes;
     }
 
+    private Optional<MixedParagraphs> paragraphs() {
+        boolean isWanted = parts.isEmpty() || parts.contains(Part.LANGUAGES);
+        if (xquadFolder == null && language == null) {
+            if (isWanted) {
+                say("Skipping the paragraphs of LANGUAGES. Use --xquad FOLDER.");
+            }
+            return Optional.empty();
+        }
+        if (xquadFolder == null || !isWanted) {
+            throw invalid(
+                    isWanted ? "--language needs --xquad FOLDER." : "Only LANGUAGES takes --xquad and --language.");
+        }
+        if ("en".equals(language)) {
+            throw invalid("Invalid --language \"en\". Name the second language, such as de or es.");
+        }
+        try {
+            return Optional.of(MixedParagraphs.read(xquadFolder, Objects.requireNonNullElse(language, "de")));
+        } catch (IOException e) {
+            throw invalid("Invalid --xquad \"" + xquadFolder + "\": " + e.getMessage() + ".");
+        }
+    }
+
     private Optional<TestCollection> collection() {
-        if (!parts.isEmpty() && !parts.contains(Part.RELEVANCE) && !parts.contains(Part.RECALL)) {
+        boolean isRequired = parts.contains(Part.RELEVANCE) || parts.contains(Part.RECALL);
+        if (!parts.isEmpty() && !isRequired && !parts.contains(Part.LANGUAGES)) {
             return Optional.empty();
         }
         Path folder = collectionFolder;
         if (folder == null) {
             folder = Path.of(System.getProperty("lake.collection", "collection"));
-            if (!Files.isDirectory(folder) && parts.isEmpty()) {
-                say("Skipping RELEVANCE and RECALL: " + folder + " does not exist. Use --collection FOLDER.");
+            if (!Files.isDirectory(folder) && !isRequired) {
+                String skipped = parts.isEmpty() ? "RELEVANCE and RECALL" : "the collection in LANGUAGES";
+                say("Skipping " + skipped + ": " + folder + " does not exist. Use --collection FOLDER.");
                 return Optional.empty();
             }
         }
@@ -206,6 +241,14 @@ final class SearchBench extends ServerBench {
                 throws IOException, InterruptedException {
             ReferenceTable.ofPoints(postgres).run("create database baseline");
             return startWithWholeHeap(jar, folder, postgres.url().replaceFirst("[^/]*$", "baseline"));
+        }
+
+        @Override
+        public LakeProcess startBundled(Path folder, PrivatePostgres postgres)
+                throws IOException, InterruptedException {
+            ReferenceTable.ofPoints(postgres).run("create database bundled");
+            settings.put("LAKE_SEARCH_MODEL", "");
+            return start(folder, postgres.url().replaceFirst("[^/]*$", "bundled"), true);
         }
 
         @Override

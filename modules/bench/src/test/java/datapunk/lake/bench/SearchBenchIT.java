@@ -3,6 +3,7 @@ package datapunk.lake.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bench.search.XquadFiles;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +38,16 @@ class SearchBenchIT {
         Files.writeString(folder.resolve("queries.tsv"), "1\thotel rooms\n2\tcar invoices\n");
         Files.writeString(folder.resolve("qrels.txt"), "1 0 0 1\n2 0 1 1\n");
 
+        XquadFiles.write(folder, "en", TOPICS.subList(0, 2), List.of("hotel rooms", "car brakes"));
+        XquadFiles.write(
+                folder,
+                "de",
+                List.of("Das Zimmer ist gebucht.", "Die Bremsen sind neu."),
+                List.of("Zimmer", "Bremsen"));
         SearchBench bench = new SearchBench();
-        String[] arguments = {"--collection=" + folder, "--texts=500", "--embeddings=100", "--queries=5"};
+        String[] arguments = {
+            "--collection=" + folder, "--xquad=" + folder, "--texts=500", "--embeddings=100", "--queries=5"
+        };
         assertEquals(0, new CommandLine(bench).execute(arguments));
 
         JsonObject result = bench.result;
@@ -46,6 +55,9 @@ class SearchBenchIT {
             assertEquals(1, result.getDouble(field), field);
         }
         assertEquals(100, result.getInteger("recall_embeddings"));
+        assertEquals(1, result.getDouble("paragraphs_own"));
+        assertEquals(605, result.getInteger("absent_all_texts"));
+        assertTrue(result.getDouble("short_query_en_text_en") > 0.3, "meaning finds texts without the query's words");
         for (String field : List.of(
                 "words_p95_ms",
                 "words_p95_ms_postgres",
@@ -53,6 +65,9 @@ class SearchBenchIT {
                 "meaning_p95_ms_exact_scan",
                 "recall_at_10",
                 "index_ratio_to_lucene",
+                "absent_short",
+                "short_embed_cpu_s",
+                "languages_final_rss_mb",
                 "peak_rss_mb")) {
             assertTrue(result.getDouble(field) > 0, field);
         }

@@ -66,9 +66,18 @@ public final class Cpu {
 
     /** Largest resident set of a process so far, MiB. */
     public static double peakMegabytes(long pid) {
+        return readMegabytes(pid, "VmHWM:");
+    }
+
+    /** Current resident set of a process, MiB. */
+    public static double residentMegabytes(long pid) {
+        return readMegabytes(pid, "VmRSS:");
+    }
+
+    private static double readMegabytes(long pid, String field) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-                if (line.startsWith("VmHWM:")) {
+                if (line.startsWith(field)) {
                     return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
                 }
             }

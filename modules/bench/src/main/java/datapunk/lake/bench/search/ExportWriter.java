@@ -40,13 +40,13 @@ final class ExportWriter implements AutoCloseable {
     }
 
     private void email(Entry entry) throws IOException {
+        String subject = Base64.getEncoder().encodeToString(entry.title().getBytes(StandardCharsets.UTF_8));
         mailbox.write("From " + entry.origin() + " Wed Jan  1 00:00:00 2020\n"
                 + "From: " + entry.origin() + "\n"
                 + "Date: "
                 + DateTimeFormatter.RFC_1123_DATE_TIME.format(entry.time().atOffset(ZoneOffset.UTC)) + "\n"
                 + "Message-ID: <" + entry.time().getEpochSecond() + "@bench.invalid>\n"
-                + "Subject: =?utf-8?B?"
-                + Base64.getEncoder().encodeToString(entry.title().getBytes(StandardCharsets.UTF_8)) + "?=\n"
+                + (subject.isEmpty() ? "" : "Subject: =?utf-8?B?" + subject + "?=\n")
                 + "Content-Type: text/plain; charset=utf-8\n\n"
                 + entry.body() + "\n\n");
     }

@@ -9,13 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The search API of a lake for the account with this token. Closing stops the lake. */
 public record SearchClient(LakeProcess lake, String token) implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
+    private static final int TIMED_POLL_MILLIS = 100;
     private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
 
     /** The API as the owner sees it. */
@@ -33,17 +34,27 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** Waits until at least this many records are searchable by words. */
     public void awaitWords(long records) throws IOException, InterruptedException {
-        await(status -> status.getJsonObject("words").getLong("pending") == 0
-                && status.getJsonObject("words").getLong("indexed") >= records);
+        await(
+                POLL_MILLIS,
+                status -> status.getJsonObject("words").getLong("pending") == 0
+                        && status.getJsonObject("words").getLong("indexed") >= records);
     }
 
     /** Waits until everything is searchable in all modes, and returns the number of embedded records. */
     public long awaitMeaning() throws IOException, InterruptedException {
-        return awaitMeaning(status -> status.getLong("pending") == 0);
+        return awaitMeaning(POLL_MILLIS, status -> status.getLong("pending") == 0);
     }
 
-    private long awaitMeaning(Predicate<JsonObject> done) throws IOException, InterruptedException {
-        JsonObject meaning = await(done).getJsonObject("meaning");
+    /** Turns search by meaning on, and returns as soon as everything is embedded. */
+    void embedAll() throws IOException, InterruptedException {
+        setMeaning(true);
+        if (awaitMeaning(TIMED_POLL_MILLIS, status -> status.getLong("pending") == 0) == 0) {
+            throw new IOException("Nothing was embedded: " + status().encode());
+        }
+    }
+
+    private long awaitMeaning(int pollMillis, Predicate<JsonObject> done) throws IOException, InterruptedException {
+        JsonObject meaning = await(pollMillis, done).getJsonObject("meaning");
         if (!"on".equals(meaning.getString("state"))) {
             throw new IOException("Search by meaning is not on: " + meaning.encode());
         }
@@ -57,14 +68,18 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** Waits until this many records are embedded, or all. */
     void awaitEmbedded(long records) throws IOException, InterruptedException {
-        awaitMeaning(status ->
-                status.getJsonObject("meaning").getLong("embedded") >= records || status.getLong("pending") == 0);
+        awaitMeaning(
+                POLL_MILLIS,
+                status -> status.getJsonObject("meaning").getLong("embedded") >= records
+                        || status.getLong("pending") == 0);
     }
 
-    /** Turns search by meaning on or off for the owner. */
+    /** Turns search by meaning on or off for the account. */
     void setMeaning(boolean enabled) {
         String body = JsonObject.of("meaning", enabled).encode();
-        int status = lake.ask("PUT", "/api/search/settings", body).join().statusCode();
+        int status = lake.ask("PUT", "/api/search/settings", body, "Authorization", "Bearer " + token)
+                .join()
+                .statusCode();
         if (status != 200) {
             throw new IllegalStateException("PUT /api/search/settings: " + status);
         }
@@ -74,11 +89,11 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
         return lake.json("/api/search/status", token);
     }
 
-    private JsonObject await(Predicate<JsonObject> done) throws IOException, InterruptedException {
+    private JsonObject await(int pollMillis, Predicate<JsonObject> done) throws IOException, InterruptedException {
         JsonObject status = status();
         long changedNanos = System.nanoTime();
         while (!done.test(status)) {
-            lake.pause(POLL_MILLIS);
+            lake.pause(pollMillis);
             JsonObject next = status();
             if (!next.equals(status)) {
                 changedNanos = System.nanoTime();
@@ -92,13 +107,18 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** The times of the best ten results. Every text of a benchmark has a different time, which identifies it. */
     List<Instant> top10(String query, String parameters) throws IOException, InterruptedException {
+        return results(query, parameters).stream()
+                .map(result -> Instant.parse(result.getString("time")))
+                .toList();
+    }
+
+    /** The best ten results. */
+    List<JsonObject> results(String query, String parameters) throws IOException, InterruptedException {
         JsonArray results =
                 lake.json(path(query, "limit=10&" + parameters), token).getJsonArray("results");
-        List<Instant> times = new ArrayList<>();
-        for (int i = 0; i < results.size(); i++) {
-            times.add(Instant.parse(results.getJsonObject(i).getString("time")));
-        }
-        return times;
+        return IntStream.range(0, results.size())
+                .mapToObj(results::getJsonObject)
+                .toList();
     }
 
     /** Requests a first page of the default size, with snippets and counts, and returns the number of results. */

@@ -29,6 +29,9 @@ public record SearchRun(String name, Path folder, PrivatePostgres postgres, Embe
         LakeProcess startBaseline(Path jar, Path folder, PrivatePostgres postgres)
                 throws IOException, InterruptedException;
 
+        /** Starts the lake's jar on a new database, with the bundled model. */
+        LakeProcess startBundled(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException;
+
         /** Adds a field to the result. */
         void report(String field, Object value);
     }
@@ -39,6 +42,10 @@ public record SearchRun(String name, Path folder, PrivatePostgres postgres, Embe
 
     SearchClient startBaseline(Path jar) throws IOException, InterruptedException {
         return new SearchClient(host.startBaseline(jar, folder.resolve("baseline"), postgres));
+    }
+
+    SearchClient startBundled() throws IOException, InterruptedException {
+        return new SearchClient(host.startBundled(folder.resolve("bundled"), postgres));
     }
 
     Connection connect() throws SQLException {

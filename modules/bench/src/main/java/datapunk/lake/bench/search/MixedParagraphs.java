@@ -1,0 +1,90 @@
+package datapunk.lake.bench.search;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The paragraphs of XQuAD, whose articles alternate between English and a second language.
+ *
+ * @param own the first question on each paragraph, in the paragraph's language
+ * @param other the same questions in the other language
+ */
+public record MixedParagraphs(List<String> texts, List<String> own, List<String> other) {
+    private record Paragraph(int article, String text, String questionId, String question) {}
+
+    /** Reads a folder with {@code xquad.LANGUAGE.json}. The message of an exception says what is wrong with it. */
+    public static MixedParagraphs read(Path folder, String language) throws IOException {
+        List<Paragraph> english = readLanguage(folder, "en");
+        List<Paragraph> second = readLanguage(folder, language);
+        if (english.isEmpty() || !questionIds(english).equals(questionIds(second))) {
+            throw new IOException("the files of both languages need the same questions, and at least one");
+        }
+        var mixed = new MixedParagraphs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (int i = 0; i < english.size(); i++) {
+            boolean isEnglish = english.get(i).article() % 2 == 0;
+            Paragraph stored = (isEnglish ? english : second).get(i);
+            mixed.texts.add(stored.text());
+            mixed.own.add(stored.question());
+            mixed.other.add((isEnglish ? second : english).get(i).question());
+        }
+        return mixed;
+    }
+
+    private static List<String> questionIds(List<Paragraph> paragraphs) {
+        return paragraphs.stream().map(Paragraph::questionId).toList();
+    }
+
+    private static List<Paragraph> readLanguage(Path folder, String language) throws IOException {
+        String name = "xquad." + language + ".json";
+        if (!Files.isRegularFile(folder.resolve(name))) {
+            throw new IOException("it has no " + name);
+        }
+        List<Paragraph> paragraphs = new ArrayList<>();
+        try {
+            JsonArray articles = field(new JsonObject(Files.readString(folder.resolve(name))), "data", JsonArray.class);
+            for (int article = 0; article < articles.size(); article++) {
+                for (Object paragraph : field(articles.getValue(article), "paragraphs", JsonArray.class)) {
+                    JsonArray questions = field(paragraph, "qas", JsonArray.class);
+                    Object first = questions.isEmpty() ? null : questions.getValue(0);
+                    paragraphs.add(new Paragraph(
+                            article,
+                            field(paragraph, "context", String.class),
+                            field(first, "id", String.class),
+                            field(first, "question", String.class)));
+                }
+            }
+        } catch (DecodeException e) {
+            throw new IOException(name + " is not in the format of XQuAD: " + e.getMessage(), e);
+        }
+        return paragraphs;
+    }
+
+    private static <T> T field(@Nullable Object parent, String name, Class<T> type) {
+        if (parent instanceof JsonObject object && type.isInstance(object.getValue(name))) {
+            return type.cast(object.getValue(name));
+        }
+        throw new DecodeException("\"" + name + "\" is missing or invalid");
+    }
+
+    /** Writes the texts as emails without a subject into a new folder, and returns the mailbox. */
+    Path write(Path folder) throws IOException {
+        // In a mailbox, a line that begins with "From " would start another email.
+        List<Entry> emails = IntStream.range(0, texts.size())
+                .mapToObj(i -> new Entry(
+                        KnownTexts.time(i),
+                        true,
+                        "",
+                        texts.get(i).replaceAll("(?m)^From ", " From "),
+                        "kim@bench.invalid"))
+                .toList();
+        return ExportWriter.write(folder, emails).getFirst();
+    }
+}
