@@ -88,6 +88,8 @@ export const audit: typeof en = {
     'tile-server-removed': 'Kachelserver entfernt',
     'immich-connected': 'Immich verbunden',
     'immich-disconnected': 'Immich getrennt',
+    'immich-search-enabled': 'Suche über Immich eingeschaltet',
+    'immich-search-disabled': 'Suche über Immich ausgeschaltet',
     'folder-watched': 'Überwachter Ordner hinzugefügt',
     'folder-unwatched': 'Überwachter Ordner entfernt',
   },

@@ -88,6 +88,8 @@ export const audit = {
     'tile-server-removed': 'Tile server removed',
     'immich-connected': 'Immich connected',
     'immich-disconnected': 'Immich disconnected',
+    'immich-search-enabled': 'Search through Immich turned on',
+    'immich-search-disabled': 'Search through Immich turned off',
     'folder-watched': 'Watched folder added',
     'folder-unwatched': 'Watched folder removed',
   } as Record<string, string>,

@@ -1363,6 +1363,49 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/search/immich:
+    get:
+      tags: [search]
+      operationId: searchImmich
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Find photos by what they show, through Immich's smart search.
+      description: |
+        If `smartSearch` is on, the query without its filters is sent to the connected server. The filters are those of
+        `/api/search`. Immich returns its closest photos even if none shows the subject. Fails with `immich-failed` (502)
+        if the server refuses, or does not answer within 25 seconds.
+      parameters:
+        - {name: q, in: query, description: 'The subject and any filters, such as "dog in Berlin 2019".', schema: {type: string, maxLength: 4000}}
+        - {name: language, in: query, description: 'The language of the subject, such as `de`. Only Immich''s NLLB models use it.', schema: {type: string}}
+        - {name: parse, in: query, description: Whether to recognise filters in `q`., schema: {type: boolean, default: true}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: zone, in: query, description: Time zone for dates in `q`., schema: {type: string, default: UTC}}
+        - {name: kind, in: query, description: 'Comma-separated kinds. Unless they include photos, Immich is not asked.', schema: {type: string}}
+        - {name: person, in: query, description: Part of the name of a person in the photo., schema: {type: string}}
+        - {name: linked, in: query, description: As in `/api/search`., schema: {type: boolean, default: false}}
+        - {name: place, in: query, description: 'A country, region, town or named place.', schema: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/ImmichResults'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [search]
+      operationId: searchImmichWithBody
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Find photos by what they show, with the parameters in a JSON body.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: The parameters of `GET /api/search/immich`.
+            example: {q: dog in Berlin 2019, limit: 5}
+      responses:
+        '200': {$ref: '#/components/responses/ImmichResults'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/search/record:
     get:
       tags: [search]
@@ -3056,6 +3099,30 @@ paths:
               properties:
                 url: {type: string, maxLength: 500}
                 apiKey: {type: string, maxLength: 500}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [imports]
+      operationId: configureImmich
+      x-access: owner
+      summary: Turn the search for photos by what they show on or off.
+      description: |
+        Administrator only. While it is on, the search page and `/api/search/immich` send queries to the Immich server.
+        It is off at first, and after connecting another address. Fails with `immich-disconnected` (404) without a server.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [smartSearch]
+              properties:
+                smartSearch: {type: boolean}
       responses:
         '200':
           description: The status.
@@ -5962,6 +6029,11 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Folders'}
+    ImmichResults:
+      description: The closest photos, the best first.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/ImmichResults'}
     SearchResults:
       description: One page of results.
       content:
@@ -8009,6 +8081,16 @@ components:
               kind: {$ref: '#/components/schemas/ConnectionKind'}
               address: {type: string}
               help: {type: string, description: The URL of the provider's page about app passwords.}
+    ImmichResults:
+      type: object
+      required: [state, subject, results]
+      properties:
+        state:
+          type: string
+          description: '`off`: the account has no server with `smartSearch` on. `skipped`: the query has no subject, or no photo that the caller may read passes its filters.'
+          enum: ['off', skipped, searched]
+        subject: {type: string, description: The text that was sent to Immich; empty unless it was searched.}
+        results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
     ImmichStatus:
       type: object
       required: [state, assets]
@@ -8018,6 +8100,7 @@ components:
         url: {type: string}
         synced: {type: string, format: date-time, description: When a sync last succeeded.}
         problem: {type: string, description: Why the last sync failed.}
+        smartSearch: {type: boolean, description: Whether search queries are sent to the server. Absent without a server.}
         missingPermissions:
           type: array
           description: Optional permissions that the key lacks. Without `stack.read`, the photos of a stack appear separately. Without `asset.statistics`, every sync lists all assets.

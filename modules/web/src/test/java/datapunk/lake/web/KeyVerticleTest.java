@@ -34,6 +34,8 @@ class KeyVerticleTest {
     private static final Set<String> READ_ONLY = Set.of(
             "GET /api/search",
             "POST /api/search",
+            "GET /api/search/immich",
+            "POST /api/search/immich",
             "GET /api/search/record",
             "GET /api/answers",
             "GET /api/answers/suggestions",

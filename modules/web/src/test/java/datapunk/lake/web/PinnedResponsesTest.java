@@ -19,6 +19,7 @@ import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.BrowseApi;
+import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchIndexesApi;
@@ -72,6 +73,7 @@ class PinnedResponsesTest {
             FolderApi.class,
             IdentityApi.class,
             ImmichApi.class,
+            ImmichSearchApi.class,
             IndexesApi.class,
             IngestApi.class,
             JournalApi.class,

@@ -14,6 +14,11 @@ public record ImmichRequests(LakeClient lake) {
         return lake.send("PUT", "/api/immich", JsonObject.of("url", url, "apiKey", apiKey));
     }
 
+    /** Sets whether search queries are sent to the server. */
+    public JsonObject setSmartSearch(boolean enabled) {
+        return lake.send("PATCH", "/api/immich", JsonObject.of("smartSearch", enabled));
+    }
+
     /** Starts a sync. */
     public JsonObject sync(boolean full) {
         return lake.send("POST", "/api/immich/sync?full=" + full, null);

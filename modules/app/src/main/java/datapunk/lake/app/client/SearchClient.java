@@ -35,6 +35,11 @@ public record SearchClient(LakeClient lake) {
         return lake.send("POST", "/api/search", parameters);
     }
 
+    /** The photos that Immich finds for the parameters of {@code /api/search/immich}. */
+    public JsonObject searchImmich(JsonObject parameters) {
+        return lake.send("POST", "/api/search/immich", parameters);
+    }
+
     /** The whole text of a result. */
     public JsonObject record(String id) {
         return lake.send("GET", "/api/search/record?id=" + LakeClient.encoded(id), null);

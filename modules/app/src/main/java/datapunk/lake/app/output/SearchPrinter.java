@@ -38,25 +38,7 @@ public final class SearchPrinter {
             out.say("");
         }
         List<JsonObject> results = objects(page, "results");
-        for (JsonObject result : results) {
-            out.say(join(
-                    " · ",
-                    result.getString("date", ""),
-                    kind(result.getString("kind")),
-                    result.containsKey("cancelled") ? "cancelled" : "",
-                    result.getString("person", ""),
-                    join(", ", result.getString("town", ""), result.getString("country", ""))));
-            highlighted(result.getString("title"), result.getJsonArray("title_highlights"));
-            if (result.getValue("document") instanceof JsonObject document) {
-                String number = document.getValue("page") == null ? "" : ", page " + document.getValue("page");
-                String id = document.getString("id");
-                String ownId = id.equals(result.getString("id")) ? "" : " (ID " + id + ")";
-                out.say(INDENT + "In " + document.getString("name") + number + ownId);
-            }
-            highlighted(result.getString("snippet"), result.getJsonArray("highlights"));
-            out.say(INDENT + "ID " + result.getString("id"));
-            out.say("");
-        }
+        results.forEach(this::printResult);
         out.say(page.getLong("total") == 0 ? "Nothing found." : summary(page, results.size()));
         for (JsonObject filter : objects(page, "filters")) {
             out.say("Filtered by " + filter.getString("type") + " " + filter.getString("value")
@@ -78,6 +60,45 @@ public final class SearchPrinter {
         if (page.getString("next") != null) {
             out.say("For the next page, add: --after=" + page.getString("next"));
         }
+    }
+
+    /** Prints the photos that Immich has found, or why it was not asked. */
+    public void printImmichResults(JsonObject found) {
+        List<JsonObject> results = objects(found, "results");
+        results.forEach(this::printResult);
+        String subject = "\"" + found.getString("subject") + "\"";
+        out.say(
+                switch (found.getString("state")) {
+                    case "off" ->
+                        "Smart search is off. With Immich connected, the administrator can turn it on for their own account: "
+                                + CommandName.with("immich smart-search on");
+                    case "skipped" -> "Immich was not asked: the query has only filters, or no photo passes them.";
+                    default ->
+                        results.isEmpty()
+                                ? "Immich found no photos for " + subject + "."
+                                : TextFormat.number(results.size(), "photo") + " from Immich, the closest to " + subject
+                                        + " first. Some may not show it.";
+                });
+    }
+
+    private void printResult(JsonObject result) {
+        out.say(join(
+                " · ",
+                result.getString("date", ""),
+                kind(result.getString("kind")),
+                result.containsKey("cancelled") ? "cancelled" : "",
+                result.getString("person", ""),
+                join(", ", result.getString("town", ""), result.getString("country", ""))));
+        highlighted(result.getString("title"), result.getJsonArray("title_highlights"));
+        if (result.getValue("document") instanceof JsonObject document) {
+            String number = document.getValue("page") == null ? "" : ", page " + document.getValue("page");
+            String id = document.getString("id");
+            String ownId = id.equals(result.getString("id")) ? "" : " (ID " + id + ")";
+            out.say(INDENT + "In " + document.getString("name") + number + ownId);
+        }
+        highlighted(result.getString("snippet"), result.getJsonArray("highlights"));
+        out.say(INDENT + "ID " + result.getString("id"));
+        out.say("");
     }
 
     private static String summary(JsonObject page, int shown) {

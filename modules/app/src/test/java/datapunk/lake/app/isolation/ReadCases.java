@@ -183,6 +183,7 @@ final class ReadCases {
 
     private static Stream<Impersonal> impersonal() {
         String maps = "All accounts share the street maps and the tile server, which the administrator sets.";
+        String immich = "Only the administrator can have a server; see ImmichSearchIT.";
         String oidc = "It needs a provider; see OidcPageIT.";
         return Stream.of(
                 new Impersonal(Request.of("GET /api/shared/map").using("shareToken"), 200, maps),
@@ -210,6 +211,8 @@ final class ReadCases {
                 impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),
                 impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),
                 impersonal("GET /api/family", 200, "It is empty until the account opts in; see FamilyIT."),
+                impersonal("GET /api/search/immich?q=dog", 200, immich),
+                new Impersonal(Request.of("POST /api/search/immich", "{'q':'dog'}"), 200, immich),
                 impersonal("GET /api/maps", 200, maps),
                 impersonal("GET /api/maps/{name=town.pmtiles}", 404, maps),
                 impersonal("GET /api/tile-server/{z=0}/{x=0}/{y=0}", 404, maps),

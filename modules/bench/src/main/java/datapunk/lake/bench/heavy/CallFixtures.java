@@ -38,6 +38,8 @@ final class CallFixtures {
             "Only another shard may call it.",
             "/api/(tile-server|shared/map)/.*",
             "It would contact a tile server.",
+            "/api/search/immich",
+            "The lake has no Immich server.",
             "/api/documents/.*/pages/.*",
             "The PDFs of the lake hold random bytes.",
             "/api/maps/.*",

@@ -90,6 +90,9 @@ final class AuditRules {
             on("DELETE /api/tile-server", AuditAction.TILE_SERVER_REMOVED),
             on("PUT /api/immich", AuditAction.IMMICH_CONNECTED).withSubject(AuditRules::readHost),
             on("DELETE /api/immich", AuditAction.IMMICH_DISCONNECTED),
+            on("PATCH /api/immich", AuditAction.IMMICH_SEARCH_ENABLED).when(isTrue("smartSearch")),
+            on("PATCH /api/immich", AuditAction.IMMICH_SEARCH_DISABLED)
+                    .when(isTrue("smartSearch").negate()),
             on("POST /api/folders", AuditAction.FOLDER_WATCHED),
             on("DELETE /api/folders", AuditAction.FOLDER_UNWATCHED));
 

@@ -24,6 +24,7 @@ public record ImmichRoutes(Bus bus, Owner owner) {
         var ownerOnly = new OwnerOnly(owner);
         router.get(PATH).handler(ownerOnly).handler(ctx -> sendStatus(ctx, Future.succeededFuture()));
         router.put(PATH).handler(JsonBody.receiver()).handler(ownerOnly).handler(this::connect);
+        router.patch(PATH).handler(JsonBody.receiver()).handler(ownerOnly).handler(this::configure);
         router.delete(PATH)
                 .handler(ownerOnly)
                 .handler(ctx -> sendStatus(
@@ -38,6 +39,12 @@ public record ImmichRoutes(Bus bus, Owner owner) {
         var request =
                 new ImmichApi.Connect(owner, body.require("url", String.class), body.require("apiKey", String.class));
         sendStatus(ctx, bus.ask(ImmichApi.CONNECT, request));
+    }
+
+    private void configure(RoutingContext ctx) {
+        var body = BodyFields.read(ctx).explain("Send {\"smartSearch\": true} or {\"smartSearch\": false}.");
+        boolean enabled = body.allow("smartSearch").require("smartSearch", Boolean.class);
+        sendStatus(ctx, bus.ask(ImmichApi.SET_SEARCH, new ImmichApi.SetSearch(owner, enabled)));
     }
 
     private static boolean flag(RoutingContext ctx, String name) {
@@ -55,7 +62,7 @@ public record ImmichRoutes(Bus bus, Owner owner) {
 
     private static JsonObject json(ImmichApi.Status status) {
         var json = JsonObject.of("state", status.state().name().toLowerCase(Locale.ROOT), "assets", status.assets());
-        status.url().ifPresent(url -> json.put("url", url));
+        status.url().ifPresent(url -> json.put("url", url).put("smartSearch", status.smartSearch()));
         status.synced()
                 .ifPresent(time ->
                         json.put("synced", time.truncatedTo(ChronoUnit.SECONDS).toString()));

@@ -25,6 +25,10 @@ final class SearchRequestParser {
     private SearchRequestParser() {}
 
     static SearchRequest parse(Owner owner, Set<KindGroup> allowed, MultiMap values) {
+        return parse(owner, allowed, values, SearchRequest.MAX_LIMIT);
+    }
+
+    static SearchRequest parse(Owner owner, Set<KindGroup> allowed, MultiMap values, int maxLimit) {
         var params = new Params(values);
         Optional<SearchRequest.Mode> mode = params.text("mode").map(SearchRequestParser::mode);
         var filters = new SearchRequest.Filters(
@@ -35,7 +39,7 @@ final class SearchRequestParser {
                 params.flag("linked", false));
         var page = new SearchRequest.Page(
                 sort(params.text("sort").orElse("relevance")),
-                params.integer("limit", DEFAULT_LIMIT, 1, SearchRequest.MAX_LIMIT),
+                params.integer("limit", DEFAULT_LIMIT, 1, maxLimit),
                 params.text("after"));
         // Not stripped, because the positions of recognised filters refer to the text as it was sent.
         String text = Objects.requireNonNullElse(values.get("q"), "");

@@ -1,10 +1,13 @@
 package datapunk.lake.web.search;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Outcome;
+import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.web.api.GenerationHeader;
@@ -19,9 +22,21 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 
 /** The routes under {@code /api/search}. Responses are never cached, because the index advances on its own. */
 public final class SearchRoutes {
+    /** The route that finds photos by what they show. */
+    public static final String IMMICH = "/api/search/immich";
+
+    private static final List<String> IMMICH_PARAMETERS =
+            List.of("q", "parse", "limit", "from", "to", "zone", "kind", "person", "place", "linked", "language");
+
+    /** The real reason can name the server, which a key may not learn. */
+    private static final Fault IMMICH_FAILED = Fault.outside(
+            "immich-failed",
+            "The search in Immich failed. The lake's search page shows the reason to its administrator.");
+
     private final Bus bus;
 
     /** Routes that call the search module over this bus. */
@@ -33,6 +48,8 @@ public final class SearchRoutes {
     public void add(Router router) {
         router.get("/api/search").handler(this::search);
         router.post("/api/search").handler(JsonBody.receiver()).handler(this::search);
+        router.get(IMMICH).handler(this::searchImmich);
+        router.post(IMMICH).handler(JsonBody.receiver()).handler(this::searchImmich);
         router.get("/api/search/record").handler(this::record);
         router.get("/api/search/status").handler(this::status);
         router.put("/api/search/settings").handler(JsonBody.receiver()).handler(this::configure);
@@ -54,6 +71,27 @@ public final class SearchRoutes {
                 ctx,
                 found.compose(results ->
                         outcome.map(answer -> SearchJson.results(results, days).mergeIn(RecordJson.write(answer)))));
+    }
+
+    private void searchImmich(RoutingContext ctx) {
+        MultiMap values = SearchParams.of(ctx, IMMICH_PARAMETERS);
+        Optional<String> language = new Params(values).text("language");
+        if (language.isPresent() && !language.get().matches("[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}")) {
+            throw Params.malformed("language", "must be a language code, such as de or pt-BR.");
+        }
+        Caller caller = Caller.of(ctx);
+        var search = SearchRequestParser.parse(caller.owner(), caller.allowed(), values, ImmichSearchApi.MAX_LIMIT);
+        var found = bus.ask(
+                        ImmichSearchApi.SEARCH,
+                        new ImmichSearchApi.FindPhotos(search, language),
+                        Responses.scopeOf(ctx))
+                .recover(error -> {
+                    boolean isFromImmich = error instanceof FaultException known
+                            && known.fault().code().equals(IMMICH_FAILED.code());
+                    return Future.failedFuture(
+                            isFromImmich && caller.key().isPresent() ? IMMICH_FAILED.exception() : error);
+                });
+        send(ctx, found.map(RecordJson::write));
     }
 
     private void record(RoutingContext ctx) {

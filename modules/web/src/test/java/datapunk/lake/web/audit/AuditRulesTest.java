@@ -39,6 +39,7 @@ class AuditRulesTest {
     private static final String NOT_RECORDED = """
             # These only read, or test.
             POST /api/search
+            POST /api/search/immich
             POST /mcp
             POST /api/shares/preview
             POST /api/shared/unlock

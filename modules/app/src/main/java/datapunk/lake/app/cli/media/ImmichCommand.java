@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.media;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
@@ -53,6 +54,21 @@ public final class ImmichCommand implements Callable<Integer> {
         return run(options, lake -> lake.sync(full));
     }
 
+    @Command(
+            name = "smart-search",
+            description = {
+                "Turn the search for photos by what they show on or off.",
+                "While it is on, your search queries are sent to the Immich server."
+            })
+    int setSmartSearch(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "on|off", description = "It is off at first.") String value) {
+        if (!value.matches("on|off")) {
+            throw new UsageException("Invalid value \"" + value + "\". Use on or off.");
+        }
+        return run(options, lake -> lake.setSmartSearch(value.equals("on")));
+    }
+
     @Command(name = "disconnect", description = "Forget the server and its API key.")
     int disconnect(
             @Mixin GlobalOptions options,
@@ -67,6 +83,13 @@ public final class ImmichCommand implements Callable<Integer> {
                 System.out.println(status.encode());
             } else {
                 options.terminal().say(TextFormat.printable(text(status)));
+                if (status.containsKey("smartSearch")) {
+                    options.terminal()
+                            .say(
+                                    status.getBoolean("smartSearch")
+                                            ? "Smart search is on: your search queries are sent to this server."
+                                            : "Smart search is off.");
+                }
                 for (Object permission : status.getJsonArray("missingPermissions", JsonArray.of())) {
                     options.terminal().say(notice(permission.toString()));
                 }

@@ -41,6 +41,11 @@ public final class SearchCommand implements Callable<Integer> {
     @Mixin
     private SearchOptions search = new SearchOptions();
 
+    @Option(
+            names = "--immich",
+            description = "Find up to 100 photos by what they show. Sends the query to your Immich server.")
+    private boolean immich;
+
     @Option(names = "--show", paramLabel = "ID", description = "Print the whole text of a result.")
     private @Nullable String show;
 
@@ -63,7 +68,7 @@ public final class SearchCommand implements Callable<Integer> {
     public Integer call() {
         JsonObject parameters = search.parameters();
         ZoneId zone = search.zone();
-        long actions = Stream.of(!parameters.isEmpty(), show != null, status, meaning != null)
+        long actions = Stream.of(immich || !parameters.isEmpty(), show != null, status, meaning != null)
                 .filter(given -> given)
                 .count();
         if (actions == 0) {
@@ -74,6 +79,14 @@ public final class SearchCommand implements Callable<Integer> {
             throw new UsageException("Use only one of: a query with its options, --show, --status, --meaning.");
         }
         var printer = new SearchPrinter(options.terminal(), zone);
+        if (immich) {
+            if (!parameters.containsKey("q")
+                    || Stream.of("like", "mode", "sort", "after").anyMatch(parameters::containsKey)) {
+                throw new UsageException("Use --immich with a query, and without --like, --mode, --sort and --after.");
+            }
+            return print(
+                    client -> client.searchImmich(parameters.put("zone", zone.getId())), printer::printImmichResults);
+        }
         String id = show;
         if (id != null) {
             return print(client -> client.record(id), printer::record);
