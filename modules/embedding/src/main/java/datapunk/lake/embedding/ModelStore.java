@@ -1,5 +1,6 @@
 package datapunk.lake.embedding;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -59,6 +60,24 @@ public record ModelStore(Path data, PublishedModel published) {
         return published.listFiles().stream()
                 .allMatch(
                         file -> Files.isRegularFile(locate(PublishedModel.NAME).resolve(file.name())));
+    }
+
+    /** Returns a value that changes when a file in a model's folder is added, removed or replaced. */
+    public List<Long> readVersion(String name) {
+        File[] files = name.isEmpty() ? null : locate(name).toFile().listFiles((_, file) -> !file.endsWith(".part"));
+        return files == null
+                ? List.of()
+                : Stream.of(files).sorted().map(File::lastModified).toList();
+    }
+
+    /** Throws {@link ModelException} if the setting {@code lake.search.model} names another model. */
+    public static void requireNotFixed(String setting, String name) {
+        if (!setting.isEmpty() && !setting.equals(name)) {
+            throw new ModelException(
+                    "The setting lake.search.model selects " + Messages.quote(setting)
+                            + ". Remove that setting and restart the lake to choose another model.",
+                    null);
+        }
     }
 
     /** Lists the bundled model, the published one and the user's own. */

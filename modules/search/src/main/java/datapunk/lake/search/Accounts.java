@@ -6,10 +6,9 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.search.index.AccountIndex;
 import datapunk.lake.search.index.Feed;
 import datapunk.lake.search.people.RosterCache;
-import datapunk.lake.search.vector.AccountVectors;
+import datapunk.lake.search.vector.ActiveModel;
 import datapunk.lake.search.vector.Embedder;
 import datapunk.lake.search.vector.EmbeddingUpdate;
-import datapunk.lake.search.vector.VectorRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.lucene.util.IOUtils;
 
@@ -29,20 +29,18 @@ final class Accounts {
     private static final int IDLE_CHECKS_PER_MINUTE = 10;
 
     private final Bus bus;
-    private final Function<Owner, VectorRows> rows;
     private final Path folder;
-    private final Embedder embedder;
+    private final ActiveModel model;
     private final Consumer<Owner> requestUpdate;
     private final Map<Owner, Account> accounts = new ConcurrentHashMap<>();
 
     /** What search has of one account. */
-    record Account(AccountIndex index, AccountVectors vectors, RosterCache rosters) {}
+    record Account(AccountIndex index, RosterCache rosters) {}
 
-    Accounts(Bus bus, Function<Owner, VectorRows> rows, Path folder, Embedder embedder, Consumer<Owner> requestUpdate) {
+    Accounts(Bus bus, Path folder, ActiveModel model, Consumer<Owner> requestUpdate) {
         this.bus = bus;
-        this.rows = rows;
         this.folder = folder;
-        this.embedder = embedder;
+        this.model = model;
         this.requestUpdate = requestUpdate;
     }
 
@@ -51,16 +49,19 @@ final class Accounts {
                 owner,
                 _ -> new Account(
                         new AccountIndex(new Feed(bus, owner), folder(owner), () -> requestUpdate.accept(owner)),
-                        new AccountVectors(rows.apply(owner), embedder.dimensions()),
                         new RosterCache()));
     }
 
-    EmbeddingUpdate embeddingUpdate(Owner owner) {
-        return new EmbeddingUpdate(of(owner).index(), of(owner).vectors(), embedder);
+    EmbeddingUpdate.Outcome updateEmbeddings(Owner owner, Predicate<Embedder> mayEmbed, BooleanSupplier isStopped)
+            throws IOException {
+        return model.use(
+                owner,
+                (vectors, embedder) -> new EmbeddingUpdate(of(owner).index(), vectors, embedder)
+                        .run(() -> mayEmbed.test(embedder), isStopped));
     }
 
-    Embedder embedder() {
-        return embedder;
+    ActiveModel getModel() {
+        return model;
     }
 
     /** The accounts that have been used. */
@@ -97,8 +98,9 @@ final class Accounts {
     /** Closes the index of an account and deletes its files, and returns whether it had any. For the indexing thread. */
     boolean delete(Owner owner) throws IOException {
         Account account = accounts.remove(owner);
+        model.forget(owner);
         if (account != null) {
-            IOUtils.close(account.vectors()::close, account.index().words());
+            account.index().words().close();
         }
         Path[] present = Stream.of(folder(owner), folder.resolve(owner.shard() + ".new"))
                 .filter(Files::exists)
@@ -109,8 +111,7 @@ final class Accounts {
 
     /** Closes everything, and returns the number of accounts. */
     int close() throws IOException {
-        embedder.close();
-        accounts.values().forEach(account -> account.vectors().close());
+        model.close();
         IOUtils.close(accounts.values().stream().map(one -> one.index().words()).toList());
         return accounts.size();
     }

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.DutyApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.search.index.DiskReserve;
+import datapunk.lake.search.vector.Embedder;
 import datapunk.lake.search.vector.EmbeddingUpdate.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -60,7 +61,8 @@ final class EmbeddingVerticle extends VerticleBase {
                 && accounts.of(owner).index().isImporting()) {
             return WHILE_WAITING;
         }
-        Outcome outcome = accounts.embeddingUpdate(owner).run(() -> disk.hasRoom() && isLeader(), queue::isStopped);
+        Outcome outcome =
+                accounts.updateEmbeddings(owner, embedder -> disk.hasRoom() && isLeader(embedder), queue::isStopped);
         if (outcome == Outcome.YIELD) {
             long now = System.nanoTime();
             pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));
@@ -82,10 +84,8 @@ final class EmbeddingVerticle extends VerticleBase {
         return AFTER_FAILURE;
     }
 
-    private boolean isLeader() {
-        return bus.ask(
-                        DutyApi.TAKE,
-                        new DutyApi.TakeDuty("embedding " + accounts.embedder().id()))
+    private boolean isLeader(Embedder embedder) {
+        return bus.ask(DutyApi.TAKE, new DutyApi.TakeDuty("embedding " + embedder.id()))
                 .await()
                 .held();
     }

@@ -155,6 +155,6 @@ final class IndexVerticle extends VerticleBase {
         if (index.head().backlog() <= limit) {
             index.words().update(() -> System.nanoTime() - deadline > 0);
         }
-        return accounts.embeddingUpdate(owner).run(() -> false, () -> true);
+        return accounts.updateEmbeddings(owner, _ -> false, () -> true);
     }
 }

@@ -72,7 +72,7 @@ final class MaintenanceVerticle extends VerticleBase {
     private Description describe(Owner owner) throws IOException {
         IndexFiles files = files(owner);
         return new Description(
-                StatusReader.of(accounts.of(owner), accounts.embedder()),
+                StatusReader.read(accounts, owner, ""),
                 files.bytes(),
                 files.index().searches(),
                 files.deleted());
@@ -96,18 +96,20 @@ final class MaintenanceVerticle extends VerticleBase {
         return Done.DONE;
     }
 
-    private Verdict checkVectors(Owner owner) {
-        long unusable =
-                accounts.of(owner).vectors().rows().unusable(accounts.embedder().dimensions());
+    private Verdict checkVectors(Owner owner) throws IOException {
+        long unusable = accounts.getModel()
+                .use(owner, (vectors, embedder) -> vectors.rows().unusable(embedder.dimensions()));
         return unusable == 0
                 ? Verdict.INTACT
                 : new Verdict(String.format(Locale.ROOT, "Embeddings that cannot be used: %,d.", unusable));
     }
 
-    private Done rebuildVectors(Owner owner) {
-        accounts.of(owner).vectors().rows().repair(accounts.embedder().dimensions());
-        embeddings.request(owner);
-        return Done.DONE;
+    private Done rebuildVectors(Owner owner) throws IOException {
+        return accounts.getModel().use(owner, (vectors, embedder) -> {
+            vectors.rows().repair(embedder.dimensions());
+            embeddings.request(owner);
+            return Done.DONE;
+        });
     }
 
     @Override

@@ -7,6 +7,6 @@ import java.nio.file.Path;
  *
  * @param data the data folder
  * @param meaning whether this process computes embeddings and searches by meaning
- * @param model the name of a folder under data/models, or empty for the built-in model
+ * @param model the name of a folder under data/models, or empty for the model that the administrator chose
  */
 public record SearchConfig(Path data, boolean meaning, String model) {}

@@ -2,13 +2,16 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
-import datapunk.lake.embedding.EmbeddingModels;
+import datapunk.lake.embedding.ModelHub;
+import datapunk.lake.embedding.ModelStore;
+import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.Writes;
 import datapunk.lake.search.index.DiskReserve;
-import datapunk.lake.search.vector.Embedder;
+import datapunk.lake.search.models.ModelChoice;
+import datapunk.lake.search.vector.ActiveModel;
 import datapunk.lake.search.vector.VectorRows;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -34,6 +37,7 @@ public final class SearchModule implements LakeModule {
     private final Vertx vertx;
     private final Database database;
     private final Accounts accounts;
+    private final ModelVerticle models;
     private final IndexVerticle index;
     private final EmbeddingVerticle embeddings;
     private final SearchVerticle search;
@@ -41,24 +45,36 @@ public final class SearchModule implements LakeModule {
     private final MaintenanceVerticle maintenance;
     private final Deque<String> deployments = new ArrayDeque<>();
 
+    /** What can be downloaded, and from where. */
+    record ModelSource(PublishedModel model, ModelHub hub) {}
+
     /** Search on this bus, for the lake in this database. */
     public SearchModule(Vertx vertx, Bus bus, String databaseUrl, SearchConfig config) {
+        this(
+                vertx,
+                bus,
+                databaseUrl,
+                config,
+                new ModelSource(PublishedModel.MULTILINGUAL, new ModelHub(System.getenv())));
+    }
+
+    SearchModule(Vertx vertx, Bus bus, String databaseUrl, SearchConfig config, ModelSource source) {
         this.vertx = vertx;
         database = Database.at(databaseUrl);
-        Embedder embedder = config.meaning()
-                ? Embedder.of(() -> EmbeddingModels.open(config.data(), config.model()))
-                : Embedder.disabled();
         Pool pool = database.pool(vertx, Purpose.SEARCH, CONNECTIONS);
         Writes writes = database.writes(vertx, Purpose.WRITES, 1);
-        accounts = new Accounts(
-                bus,
-                owner -> new VectorRows(pool, writes, owner, embedder.id()),
-                config.data().resolve("search"),
-                embedder,
-                this::updateIndex);
+        var model = new ActiveModel((owner, id) -> new VectorRows(pool, writes, owner, id));
+        var choice = new ModelChoice(
+                new ModelStore(config.data(), source.model()),
+                new ModelChoice.Settings(config.meaning(), config.model()),
+                model,
+                pool,
+                writes);
+        accounts = new Accounts(bus, config.data().resolve("search"), model, this::updateIndex);
         embeddings = new EmbeddingVerticle(bus, accounts, new DiskReserve(config.data()));
         index = new IndexVerticle(bus, accounts, embeddings::request);
-        search = new SearchVerticle(bus, accounts, index::request, embeddings::request);
+        models = new ModelVerticle(bus, accounts, choice, source.hub(), embeddings::request);
+        search = new SearchVerticle(bus, accounts, choice, index::request, embeddings::request);
         answers = new AnswerVerticle(bus, accounts);
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }
@@ -72,7 +88,7 @@ public final class SearchModule implements LakeModule {
     public Future<?> start() {
         Future<?> started = Future.succeededFuture();
         // Stopped in reverse, so that the last update of the index runs alone.
-        for (Deployable verticle : List.of(index, embeddings, search, answers, maintenance)) {
+        for (Deployable verticle : List.of(models, index, embeddings, search, answers, maintenance)) {
             started = started.compose(_ -> vertx.deployVerticle(verticle).onSuccess(deployments::push));
         }
         return started;

@@ -13,15 +13,18 @@ import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
+import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.Accounts.Account;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.models.ModelChoice;
 import datapunk.lake.search.people.PeopleRoster;
 import datapunk.lake.search.people.VisibleRecords;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Requests;
 import datapunk.lake.search.query.Search;
+import datapunk.lake.search.vector.Embedder;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -41,6 +44,7 @@ final class SearchVerticle extends VerticleBase {
 
     private final Bus bus;
     private final Accounts accounts;
+    private final ModelChoice choice;
     private final Consumer<Owner> updateIndex;
     private final Consumer<Owner> updateEmbeddings;
     private final RequestThreads threads = new RequestThreads("search", THREADS);
@@ -53,9 +57,15 @@ final class SearchVerticle extends VerticleBase {
         T run(PeopleRoster roster, VisibleRecords records) throws IOException;
     }
 
-    SearchVerticle(Bus bus, Accounts accounts, Consumer<Owner> updateIndex, Consumer<Owner> updateEmbeddings) {
+    SearchVerticle(
+            Bus bus,
+            Accounts accounts,
+            ModelChoice choice,
+            Consumer<Owner> updateIndex,
+            Consumer<Owner> updateEmbeddings) {
         this.bus = bus;
         this.accounts = accounts;
+        this.choice = choice;
         this.updateIndex = updateIndex;
         this.updateEmbeddings = updateEmbeddings;
     }
@@ -81,10 +91,12 @@ final class SearchVerticle extends VerticleBase {
         bus.answer(SearchApi.STATUS, request -> submit(request.owner(), _ -> status(request.owner())));
         bus.answer(
                 SearchApi.SET_MEANING,
-                request -> submit(request.owner(), account -> {
-                    account.vectors().rows().setEnabled(request.enabled());
-                    return status(request.owner());
-                }));
+                request -> submit(
+                        request.owner(),
+                        _ -> accounts.getModel().use(request.owner(), (vectors, _) -> {
+                            vectors.rows().setEnabled(request.enabled());
+                            return status(request.owner());
+                        })));
         bus.answer(
                 PeopleApi.LIST,
                 request -> readPeople(
@@ -116,8 +128,9 @@ final class SearchVerticle extends VerticleBase {
         return submit(request.owner(), account -> {
             scope.requireOpen();
             try (IndexSnapshot snapshot = account.index().forSearch()) {
-                return new Search(request, snapshot, account.rosters())
-                        .run(account.vectors(), accounts.embedder(), scope);
+                var search = new Search(request, snapshot, account.rosters());
+                return accounts.getModel()
+                        .use(request.owner(), (vectors, embedder) -> search.run(vectors, embedder, scope));
             }
         });
     }
@@ -134,7 +147,11 @@ final class SearchVerticle extends VerticleBase {
     }
 
     private SearchStatus status(Owner owner) throws IOException {
-        SearchStatus status = StatusReader.of(accounts.of(owner), accounts.embedder());
+        String hint = choice.hasArrivedWithOtherModel(Optional.of(owner))
+                ? "This account had the multilingual model, which this lake does not use. "
+                        + PublishedModel.adviseAdding()
+                : "";
+        SearchStatus status = StatusReader.read(accounts, owner, hint);
         if (status.words().pending() > 0 && status.words().problem().isEmpty()) {
             updateIndex.accept(owner);
         }
@@ -166,9 +183,11 @@ final class SearchVerticle extends VerticleBase {
                 .map(owner -> accounts.of(owner).index().words().problem())
                 .filter(reason -> !reason.isEmpty())
                 .findFirst();
-        boolean hasModel = accounts.embedder().state(true) == SearchStatus.State.ON;
-        String detail =
-                hasModel ? "Search by words and by meaning is available." : "Only search by words is available.";
+        Embedder embedder = accounts.getModel().getEmbedder();
+        boolean hasModel = embedder.state(true) == SearchStatus.State.ON;
+        String detail = hasModel
+                ? "Search by words and by meaning is available."
+                : "Only search by words is available." + embedder.findAdvice();
         return bus.ask(
                 MonitorApi.REPORT,
                 new MonitorApi.Report(

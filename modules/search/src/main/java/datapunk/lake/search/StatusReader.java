@@ -2,6 +2,7 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.model.Owner;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.vector.AccountVectors;
 import datapunk.lake.search.vector.Coverage.Progress;
@@ -16,15 +17,19 @@ final class StatusReader {
 
     private StatusReader() {}
 
-    /** The status. Removed text that is still in a file or an embedding counts as pending. */
-    static SearchStatus of(Accounts.Account account, Embedder embedder) throws IOException {
-        AccountVectors.Loaded loaded =
-                account.vectors().refresh(account.index().isFarBehind() ? Duration.ZERO : LOAD_LIMIT);
+    /** Removed text that is still in a file or an embedding counts as pending. The hint is shown if nothing fails. */
+    static SearchStatus read(Accounts accounts, Owner owner, String hint) throws IOException {
+        return accounts.getModel().use(owner, (vectors, embedder) -> read(accounts.of(owner), vectors, embedder, hint));
+    }
+
+    private static SearchStatus read(Accounts.Account account, AccountVectors vectors, Embedder embedder, String hint)
+            throws IOException {
+        AccountVectors.Loaded loaded = vectors.refresh(account.index().isFarBehind() ? Duration.ZERO : LOAD_LIMIT);
         try (IndexSnapshot snapshot = account.index().forBackground()) {
             State state = embedder.state(loaded.isEnabled());
             Progress progress = state != State.ON && loaded.stored().isEmpty()
                     ? new Progress(0, 0, new BitSet())
-                    : account.vectors().coverage(snapshot.reader()).progress();
+                    : vectors.coverage(snapshot.reader()).progress();
             boolean isSettled = snapshot.isCurrent()
                     && !snapshot.reader().hasDeletions()
                     && !account.index().words().isWriting();
@@ -37,7 +42,7 @@ final class StatusReader {
                             snapshot.items(), words, account.index().words().problem()),
                     new SearchStatus.Meaning(
                             state,
-                            state == State.UNAVAILABLE ? embedder.problem() : "",
+                            state == State.UNAVAILABLE ? embedder.problem() : hint,
                             embedder.name(),
                             embedder.languages(),
                             progress.embedded(),

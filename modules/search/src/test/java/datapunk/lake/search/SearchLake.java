@@ -20,6 +20,8 @@ import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
+import datapunk.lake.embedding.ModelHub;
+import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.mail.MailModule;
 import datapunk.lake.model.Owner;
@@ -56,6 +58,10 @@ final class SearchLake implements AutoCloseable {
     private final BlockingQueue<Ledger> finished = new LinkedBlockingQueue<>();
     private SearchModule search;
 
+    /** Until a test sets its own server, a download fails without a request. */
+    SearchModule.ModelSource source =
+            new SearchModule.ModelSource(PublishedModel.MULTILINGUAL, new ModelHub(Map.of("HF_ENDPOINT", "none")));
+
     SearchLake(TestDatabase database, Path data, boolean meaning) {
         this.database = database;
         this.data = data;
@@ -72,7 +78,7 @@ final class SearchLake implements AutoCloseable {
     }
 
     void startSearch(boolean meaning, String model) {
-        search = new SearchModule(vertx, bus, database.url(), new SearchConfig(data, meaning, model));
+        search = new SearchModule(vertx, bus, database.url(), new SearchConfig(data, meaning, model), source);
         search.start().await();
     }
 

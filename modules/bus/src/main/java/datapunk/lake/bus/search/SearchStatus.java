@@ -27,7 +27,7 @@ public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
     /**
      * Search by meaning.
      *
-     * @param reason why it is unavailable, or empty
+     * @param reason why it is unavailable, or why it lacks the model that the account had elsewhere; otherwise empty
      * @param languages ISO 639-1 codes of the languages that the model knows
      * @param embedded records whose text has an embedding
      * @param pending records that still need one; zero unless the state is {@code ON}

@@ -99,7 +99,8 @@ final class Meaning {
         return switch (state()) {
             case OFF -> "Search by meaning is turned off, so only words were searched.";
             case DISABLED -> "Search by meaning is disabled by lake.search.meaning, so only words were searched.";
-            case UNAVAILABLE, ON -> "Search by meaning is unavailable on this server, so only words were searched.";
+            case UNAVAILABLE, ON ->
+                "Search by meaning is unavailable on this server, so only words were searched." + embedder.findAdvice();
         };
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.search.vector;
 import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.embedding.EmbeddingModel;
 import datapunk.lake.embedding.ModelException;
+import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.embedding.SimilarityFloor;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,13 @@ public final class Embedder implements AutoCloseable {
         return problem;
     }
 
+    /** Returns sentences to append if the multilingual model must be added, or nothing. They name no path. */
+    public String findAdvice() {
+        return problem.endsWith(PublishedModel.adviseAdding())
+                ? " The multilingual model is missing or damaged. " + PublishedModel.adviseAdding()
+                : "";
+    }
+
     /** See {@link EmbeddingModel#id}; empty without a model. */
     public String id() {
         return model == null ? "" : model.id();
@@ -83,7 +91,7 @@ public final class Embedder implements AutoCloseable {
     }
 
     /** Whether the model works. Loads it if necessary. */
-    boolean check() {
+    public boolean check() {
         return (hasWorked && problem.isEmpty()) || document("").isPresent();
     }
 

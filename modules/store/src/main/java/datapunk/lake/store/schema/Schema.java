@@ -93,7 +93,8 @@ public final class Schema {
             "V078_timeline_packs",
             "V079_way_tiles",
             "V080_photo_counts",
-            "V081_immich_search");
+            "V081_immich_search",
+            "V082_search_model");
 
     private Schema() {}
 

@@ -1,0 +1,1 @@
+select search_model from lake where search_model is not null

@@ -1,0 +1,1 @@
+update lake set search_model = $1
