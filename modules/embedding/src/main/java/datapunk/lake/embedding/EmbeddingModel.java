@@ -20,6 +20,9 @@ public interface EmbeddingModel extends AutoCloseable {
     /** ISO 639-1 codes of the languages that the model knows. */
     List<String> languages();
 
+    /** Whether it is the {@link PublishedModel}, whose vectors are centred: unrelated texts have a similarity of 0. */
+    boolean isPublished();
+
     /**
      * Embeds a stored text. The bundled model condenses a long one. Throws {@link ModelException} if the runtime or
      * the weights cannot be loaded.

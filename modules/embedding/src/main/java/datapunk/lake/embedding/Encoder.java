@@ -62,6 +62,10 @@ final class Encoder implements AutoCloseable {
         }
     }
 
+    int getDimensions() {
+        return manifest.dimensions();
+    }
+
     /** Throws {@link IllegalArgumentException} if the graph is not a text encoder that fits the manifest. */
     float[] encode(long[] tokens) throws OrtException, IOException {
         Set<String> names = session.getInputNames();

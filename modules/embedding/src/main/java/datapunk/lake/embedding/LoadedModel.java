@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A model's tokenizer and graph in native memory. It must not be used during or after {@link #close}. */
@@ -65,12 +66,10 @@ final class LoadedModel implements AutoCloseable {
     /** Computes the centre, and finds a token limit that is too high at once rather than at the first long text. */
     private void prepare(Manifest manifest) {
         try {
-            embed("a ".repeat(manifest.maxTokens()), false);
-            float[] mean = new float[manifest.dimensions()];
-            for (String text : manifest.centre()) {
-                addScaled(mean, embed(text, false), 1f / manifest.centre().size());
+            embed(List.of("a ".repeat(manifest.maxTokens())), false);
+            if (manifest.isPublished()) {
+                centre = run(manifest.centre(), false, mean -> mean);
             }
-            centre = manifest.centre().isEmpty() ? null : mean;
         } catch (ModelException e) {
             close();
             throw e;
@@ -100,14 +99,23 @@ final class LoadedModel implements AutoCloseable {
         }
     }
 
-    float[] embed(String text, boolean condense) {
-        try {
-            float[] vector = encoder.encode(tokenizer.encode(text, condense));
-            if (centre == null) {
-                return vector;
+    /** Returns the direction from the centre to the mean of some texts. */
+    float[] embed(List<String> texts, boolean condense) {
+        return run(texts, condense, mean -> {
+            if (centre != null) {
+                addScaled(mean, centre, -1);
             }
-            addScaled(vector, centre, -1);
-            return Pooling.normalise(vector);
+            return Pooling.normalise(mean);
+        });
+    }
+
+    private float[] run(List<String> texts, boolean condense, UnaryOperator<float[]> finish) {
+        try {
+            float[] mean = new float[encoder.getDimensions()];
+            for (String text : texts) {
+                addScaled(mean, encoder.encode(tokenizer.encode(text, condense)), 1f / texts.size());
+            }
+            return finish.apply(mean);
         } catch (IOException e) {
             throw new ModelException(
                     "Cannot read " + location + ": " + Messages.reason(e) + ". " + PublishedModel.adviseAdding(), e);

@@ -57,19 +57,27 @@ final class OnnxModel implements EmbeddingModel {
     }
 
     @Override
+    public boolean isPublished() {
+        return manifest.isPublished();
+    }
+
+    @Override
     public float[] embedDocument(String text) {
         // What condensing does to the ranking is measured only for the bundled model.
-        return embed(manifest.documentPrefix() + text, files instanceof ModelFiles.Bundled, documents);
+        return embed(List.of(manifest.documentPrefix() + text), files instanceof ModelFiles.Bundled, documents);
     }
 
     @Override
     public float[] embedUncondensed(String text) {
-        return embed(manifest.documentPrefix() + text, false, documents);
+        return embed(List.of(manifest.documentPrefix() + text), false, documents);
     }
 
     @Override
     public float[] embedQuery(String text) {
-        return embed(manifest.queryPrefix() + text, false, queries);
+        return embed(
+                isPublished() ? PublishedModel.expandQuery(text) : List.of(manifest.queryPrefix() + text),
+                false,
+                queries);
     }
 
     private static ExecutorService worker(String threadName) {
@@ -77,13 +85,13 @@ final class OnnxModel implements EmbeddingModel {
                 Thread.ofPlatform().name(threadName).daemon().factory());
     }
 
-    private float[] embed(String text, boolean condense, ExecutorService worker) {
+    private float[] embed(List<String> texts, boolean condense, ExecutorService worker) {
         inUse.readLock().lock();
         try {
             if (worker.isShutdown()) {
                 throw new ModelException("The model " + Messages.quote(name) + " is closed.", null);
             }
-            return CompletableFuture.supplyAsync(() -> load().embed(text, condense), worker)
+            return CompletableFuture.supplyAsync(() -> load().embed(texts, condense), worker)
                     .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof ModelException failure ? failure : e;

@@ -9,7 +9,7 @@ enum Pooling {
     /** The first token. */
     CLS;
 
-    /** Pools the rows of a matrix, and scales the result to length 1. */
+    /** Pools the rows of a matrix. */
     float[] apply(FloatBuffer rows, int dimensions) {
         float[] vector = new float[dimensions];
         int end = this == CLS ? dimensions : rows.limit();
@@ -18,7 +18,11 @@ enum Pooling {
                 vector[i] += rows.get(row + i);
             }
         }
-        return normalise(vector);
+        int count = end / dimensions;
+        for (int i = 0; i < dimensions; i++) {
+            vector[i] /= count;
+        }
+        return vector;
     }
 
     /** Scales a vector to length 1, in place. */

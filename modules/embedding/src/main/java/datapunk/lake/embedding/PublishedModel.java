@@ -2,6 +2,8 @@ package datapunk.lake.embedding;
 
 import datapunk.lake.model.program.CommandName;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The multilingual model, as files of one revision on Hugging Face. It needs no manifest in its folder. */
 public record PublishedModel(String repository, String revision, PinnedFile weights, PinnedFile tokenizer) {
@@ -22,16 +24,27 @@ public record PublishedModel(String repository, String revision, PinnedFile weig
     /** How much more memory a process needs than with the bundled model, rounded up from {@code bench search}. */
     public static final long MEMORY_BYTES = 400_000_000;
 
+    private static final int MAX_KEYWORDS = 3;
+
     /** From the model card. */
     private static final String LANGUAGES = "ar bg ca cs da de el en es et fa fi fr gl gu he hi hr hu hy id it ja ka ko"
             + " ku lt lv mk mn mr ms my nb nl pl pt ro ru sk sl sq sr sv th tr uk ur vi zh";
 
-    /** Chatter is close to every short query, until its mean is subtracted. These phrases define the vector space. */
-    private static final String CHATTER = """
+    /**
+     * Chatter is close to every short query, until the mean of generic messages and queries is subtracted. Changing
+     * them changes the vector space.
+     */
+    private static final String CENTRE = """
             hello|good evening|yes please|no problem|thank you very much|all right|maybe later|I am not sure|\
             that is great|oh dear|talk soon|what do you think?|me too|of course|just a moment|\
             hallo|guten Abend|ja gerne|kein Problem|vielen Dank|in Ordnung|vielleicht später|keine Ahnung|\
-            das ist toll|merci beaucoup|à bientôt|de acuerdo|qué bien|va bene|хорошо""";
+            das ist toll|merci beaucoup|à bientôt|de acuerdo|qué bien|va bene|хорошо|\
+            history|furniture|vegetables|sports|contract|river|office work|animals|Werkzeug|Landschaft|Verwaltung|\
+            Spielzeug|Nachrichten|Handwerk|cuisine|Es geht um Weather Forecast.|Es geht um Politics.|\
+            Es geht um Computer.|Es geht um Music Lesson.|Es geht um Clothes.|Es geht um Family.|\
+            Es geht um Medicine.|Es geht um Transport.|Es geht um Sprachkurs.|Es geht um Getränke.|\
+            Es geht um Wissenschaft.|Es geht um Kleingeld.|Es geht um Bahnsteig.|Es geht um Feiertag.|\
+            Es geht um Edificio.""";
 
     /** A file's name, size and SHA-256. */
     public record PinnedFile(String name, long bytes, String sha256) {}
@@ -61,7 +74,23 @@ public record PublishedModel(String repository, String revision, PinnedFile weig
                 "",
                 128,
                 List.of(LANGUAGES.split(" ", -1)),
-                List.of(CHATTER.split("\\|", -1)));
+                List.of(CENTRE.split("\\|", -1)));
+    }
+
+    /**
+     * Returns the texts whose mean stands for a query. The model often fails to recognise a German noun that is alone
+     * or in lower case, so keywords are also put into a sentence.
+     */
+    static List<String> expandQuery(String query) {
+        String[] words = query.strip().split("\\s+", -1);
+        if (words.length > MAX_KEYWORDS || !query.matches("[\\p{IsLatin}\\P{L}]+") || query.isBlank()) {
+            return List.of(query);
+        }
+        return List.of(
+                query,
+                Stream.of(words)
+                        .map(word -> Character.toTitleCase(word.charAt(0)) + word.substring(1))
+                        .collect(Collectors.joining(" ", "Es geht um ", ".")));
     }
 
     /** Returns the sentence that says how to get the files. */

@@ -37,7 +37,9 @@ class BertGraphTest {
         try (Arena arena = Arena.ofConfined();
                 Encoder encoder = Encoder.loadSafetensors(NativeRuntime.start(folder), file, manifest, arena)) {
             assertArrayEquals(
-                    EXPECTED, Arrays.copyOf(encoder.encode(new long[] {0, 17, 5, 49, 2}), EXPECTED.length), 0.01f);
+                    EXPECTED,
+                    Arrays.copyOf(Pooling.normalise(encoder.encode(new long[] {0, 17, 5, 49, 2})), EXPECTED.length),
+                    0.01f);
         }
     }
 
