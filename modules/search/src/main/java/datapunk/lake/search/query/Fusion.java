@@ -13,14 +13,13 @@ import java.util.function.IntPredicate;
 import org.apache.lucene.search.Query;
 
 /**
- * Merges the best matches by words and by meaning with reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009).
+ * The best matches by words and by meaning, merged.
  *
- * @param byWords documents, the best first
- * @param isWaiting whether a document's text is not embedded yet
+ * @param scores a positive score for each document
  */
-record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isWaiting) {
+record Fusion(Map<Integer, Float> scores, List<Neighbour> byMeaning) {
     /** For a search by words alone. */
-    static final Fusion NONE = new Fusion(List.of(), List.of(), _ -> false);
+    static final Fusion NONE = new Fusion(Map.of(), List.of());
 
     /** The length of each list. */
     static final int DEPTH = 100;
@@ -35,8 +34,8 @@ record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isW
     private record Repeat(float score, int kind, long textHash) {}
 
     /** The best matches of a query. Of records that say the same, such as all visits to the dentist, only a few. */
-    static List<Integer> bestByWords(Matcher matcher, Query query) throws IOException {
-        List<Integer> best = new ArrayList<>();
+    static List<Candidate> bestByWords(Matcher matcher, Query query) throws IOException {
+        List<Candidate> best = new ArrayList<>();
         Map<Repeat, Integer> seen = new HashMap<>();
         List<Candidate> candidates = matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS, _ -> true);
         for (Candidate candidate : candidates) {
@@ -48,7 +47,7 @@ record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isW
             Columns columns = matcher.snapshot().columns(candidate.doc());
             if (seen.merge(new Repeat(candidate.score(), columns.kind(), columns.textHash()), 1, Integer::sum)
                     <= REPEATS) {
-                best.add(candidate.doc());
+                best.add(candidate);
             }
             if (best.size() == DEPTH) {
                 break;
@@ -57,16 +56,19 @@ record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isW
         return best;
     }
 
-    /** The score of each document. The words of one that is waiting count twice, or old records would lose to new ones. */
-    Map<Integer, Float> scores() {
+    /**
+     * Reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009). The words of a document that is waiting for its
+     * embedding count twice, or old records would lose to new ones.
+     */
+    static Fusion mergeByRank(List<Candidate> byWords, List<Neighbour> byMeaning, IntPredicate isWaiting) {
         Map<Integer, Float> scores = new HashMap<>();
         for (int rank = 1; rank <= byMeaning.size(); rank++) {
             scores.put(byMeaning.get(rank - 1).doc(), 1f / (K + rank));
         }
         for (int rank = 1; rank <= byWords.size(); rank++) {
-            int doc = byWords.get(rank - 1);
+            int doc = byWords.get(rank - 1).doc();
             scores.merge(doc, (isWaiting.test(doc) ? 2 : 1) * WORDS_WEIGHT / (K + rank), Float::sum);
         }
-        return scores;
+        return new Fusion(scores, byMeaning);
     }
 }

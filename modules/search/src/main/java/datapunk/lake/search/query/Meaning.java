@@ -62,10 +62,10 @@ final class Meaning {
     }
 
     /** Whether the model knows the language of a query, or else of its best matches. In doubt it does. */
-    boolean knows(Language ofQuery, List<Integer> best) throws IOException {
+    boolean knows(Language ofQuery, List<Candidate> best) throws IOException {
         Map<Language, Integer> votes = new EnumMap<>(Language.class);
-        for (int doc : best.subList(0, Math.min(VOTERS, best.size()))) {
-            votes.merge(matcher.snapshot().columns(doc).language(), 1, Integer::sum);
+        for (Candidate match : best.subList(0, Math.min(VOTERS, best.size()))) {
+            votes.merge(matcher.snapshot().columns(match.doc()).language(), 1, Integer::sum);
         }
         votes.remove(Language.UNKNOWN);
         Language language = ofQuery != Language.UNKNOWN
@@ -74,7 +74,9 @@ final class Meaning {
                         .max(Map.Entry.comparingByValue())
                         .map(Map.Entry::getKey)
                         .orElse(Language.UNKNOWN);
-        return language == Language.UNKNOWN || embedder.languages().contains(language.code());
+        return language == Language.UNKNOWN
+                || embedder.isPublished()
+                || embedder.languages().contains(language.code());
     }
 
     /** The documents nearest to a query, or to a stored text; empty if search by meaning does not work. */

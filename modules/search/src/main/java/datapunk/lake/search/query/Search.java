@@ -169,7 +169,7 @@ public final class Search {
     private Plan plan(AccountVectors vectors, Embedder embedder) throws IOException {
         Mode mode = request.mode().orElse(original.isPresent() ? Mode.MEANING : Mode.HYBRID);
         String text = original.map(found -> Documents.embeddingText(found.record()))
-                .orElseGet(() -> request.mode().isEmpty() ? corrected() : parsed.meaning());
+                .orElseGet(() -> request.mode().isEmpty() ? corrected(embedder) : parsed.meaning());
         if (original.isPresent() && !words.hasText()) {
             return new Plan(mode, MatchNoDocsQuery.INSTANCE, Fusion.NONE, Optional.empty());
         }
@@ -181,7 +181,7 @@ public final class Search {
             return byWords;
         }
         var meaning = new Meaning(vectors, embedder, matcher);
-        List<Integer> best = mode == Mode.HYBRID ? Fusion.bestByWords(matcher, byWords.query()) : List.of();
+        List<Candidate> best = mode == Mode.HYBRID ? Fusion.bestByWords(matcher, byWords.query()) : List.of();
         boolean isAutomatic = request.mode().isEmpty();
         if (isAutomatic
                 && original.isEmpty()
@@ -198,15 +198,17 @@ public final class Search {
                     Fusion.NONE,
                     Optional.of(meaning.notice()).filter(_ -> isWorthSaying));
         }
-        List<Neighbour> similar = nearest.get().neighbours();
-        if (isAutomatic && !similar.isEmpty()) {
-            similar = nearest.get().close(text, embedder.similarityFloor());
-        }
-        if (mode == Mode.HYBRID) {
-            similar = similar.subList(0, Math.min(Fusion.DEPTH, similar.size()));
-        }
         Query query = mode == Mode.HYBRID ? byWords.query() : MatchNoDocsQuery.INSTANCE;
-        return new Plan(mode, query, new Fusion(best, similar, nearest.get().isWaiting()), Optional.empty());
+        int limit = mode == Mode.HYBRID ? Fusion.DEPTH : Integer.MAX_VALUE;
+        if (isAutomatic && !nearest.get().neighbours().isEmpty()) {
+            var fusion = new ScoreFusion(nearest.get(), embedder);
+            fusion.addWords(best, words, matcher);
+            return new Plan(mode, query, fusion.finish(text, limit), Optional.empty());
+        }
+        List<Neighbour> similar =
+                nearest.get().neighbours().stream().limit(limit).toList();
+        return new Plan(
+                mode, query, Fusion.mergeByRank(best, similar, nearest.get().isWaiting()), Optional.empty());
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */
@@ -241,12 +243,15 @@ public final class Search {
         return last;
     }
 
-    /** The text to embed, with typos replaced: the model would read "hotle" as something hot. */
-    private String corrected() {
+    /**
+     * The text to embed, with typos replaced: the model would read "hotle" as something hot. The multilingual model gets
+     * it as typed, because a word of another language is often one letter away from an unrelated one.
+     */
+    private String corrected(Embedder embedder) {
         Map<String, String> suggestions = new HashMap<>();
         words.corrections().forEach(typo -> suggestions.put(typo.word(), typo.suggestion()));
         List<String> typed = Tokens.sequence(parsed.meaning());
-        return suggestions.isEmpty() && !typed.isEmpty()
+        return (suggestions.isEmpty() || embedder.isPublished()) && !typed.isEmpty()
                 ? parsed.meaning()
                 : typed.stream()
                         .map(word -> suggestions.getOrDefault(word, word))

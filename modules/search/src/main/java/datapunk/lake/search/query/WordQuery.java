@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -63,6 +64,10 @@ final class WordQuery {
     private final List<String> markedPrefixes = new ArrayList<>();
     private final List<Correction> corrections = new ArrayList<>();
     private final boolean hasText;
+    private final List<Word> ranked;
+
+    /** The ways in which a record can match the whole of a short query. */
+    private final List<Query> whole = new ArrayList<>();
 
     /** A word of the query, whether it ends with a star, and whether the user may still be typing it. */
     private record Word(String text, boolean hasStar, boolean isLast) {}
@@ -103,8 +108,14 @@ final class WordQuery {
 
             optional.add(new BoostQuery(new ConstantScoreQuery(matchCategory(query)), CATEGORY_SCORE));
         }
-        for (Word word : telling.isEmpty() ? words : telling) {
+        ranked = telling.isEmpty() ? words : telling;
+        var all = new BooleanQuery.Builder();
+        for (Word word : ranked) {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
+            all.add(optional.getLast(), Occur.FILTER);
+        }
+        if (ranked.size() <= SHORT_QUERY_WORDS && corrections.isEmpty()) {
+            whole.add(all.build());
         }
     }
 
@@ -148,6 +159,9 @@ final class WordQuery {
                 if (named.isPresent() && visible.exists(named.get())) {
                     optional.add(new BoostQuery(new ConstantScoreQuery(named.get()), NAME_SCORE));
                     nameWords.addAll(name);
+                    if (name.size() == words.size()) {
+                        whole.add(named.get());
+                    }
                 }
             }
         }
@@ -182,6 +196,25 @@ final class WordQuery {
         optional.forEach(word -> query.add(word, Occur.SHOULD));
         boolean hasPhrase = required.stream().anyMatch(clause -> clause.occur() == Occur.MUST);
         return query.setMinimumNumberShouldMatch(hasPhrase ? 0 : 1).build();
+    }
+
+    /** The records that have every word of a short query as it was typed. */
+    Query matchAllWords() {
+        return new DisjunctionMaxQuery(whole, 0);
+    }
+
+    /** The limit of BM25 for the plain words: the sum of their IDFs, including those of words that occur nowhere. */
+    float computeHighestScore() throws IOException {
+        IndexReader reader = visible.snapshot().reader();
+        double sum = 0;
+        for (Word word : ranked) {
+            int frequency = 0;
+            for (BytesRef stem : Stems.ofQuery(word.text())) {
+                frequency = Math.max(frequency, reader.docFreq(new Term(Documents.STEMS, stem)));
+            }
+            sum += Math.log((reader.maxDoc() + 1.0) / (frequency + 0.5));
+        }
+        return (float) sum * (ranked.size() <= SHORT_QUERY_WORDS ? 1 + EXACT_BOOST : 1);
     }
 
     List<Correction> corrections() {

@@ -90,6 +90,11 @@ public final class Embedder implements AutoCloseable {
         return model == null ? List.of() : model.languages();
     }
 
+    /** See {@link EmbeddingModel#isPublished}. */
+    public boolean isPublished() {
+        return model != null && model.isPublished();
+    }
+
     /** Whether the model works. Loads it if necessary. */
     public boolean check() {
         return (hasWorked && problem.isEmpty()) || document("").isPresent();
@@ -107,7 +112,7 @@ public final class Embedder implements AutoCloseable {
 
     /** See {@link SimilarityFloor}; 0 while the model is unavailable. */
     public float similarityFloor() {
-        if (Float.isNaN(floor)) {
+        if (Float.isNaN(floor) && !isPublished()) {
             floor = embed(SimilarityFloor::of).orElse(Float.NaN);
         }
         return Float.isNaN(floor) ? 0 : floor;
