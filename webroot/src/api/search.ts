@@ -7,6 +7,7 @@ export type Span = Schemas['Highlights'][number]
 export type Hit = Schemas['SearchResult']
 export type ParsedFilter = SearchResponse['filters'][number]
 export type SearchResponse = Schemas['SearchResults']
+export type ImmichResults = Schemas['ImmichResults']
 export type SearchRecord = Schemas['SearchRecord']
 /** Only an API key gets the status without its counts. */
 export type SearchStatus = Schemas['SearchStatus'] & { words: { indexed: number }; meaning: { embedded: number } }
@@ -41,6 +42,13 @@ export async function search(request: SearchRequest, signal: AbortSignal): Promi
   if (query.length <= MAX_QUERY_STRING) return getJson(`/api/search?${query}`, signal)
   const response = await send('/api/search', { method: 'POST', headers: JSON_BODY, body: JSON.stringify(Object.fromEntries(given)), signal })
   return (await response.json()) as SearchResponse
+}
+
+/** The photos that show the subject of a search, according to Immich. */
+export async function searchImmich({ q, zone, parse, kind, person, place, from, to }: SearchRequest, limit: number, signal: AbortSignal): Promise<ImmichResults> {
+  const language = document.documentElement.lang.split('-')[0]
+  const body = JSON.stringify({ q, zone, parse, kind, person, place, from, to, limit, language, linked: true })
+  return (await (await send('/api/search/immich', { method: 'POST', headers: JSON_BODY, body, signal })).json()) as ImmichResults
 }
 
 export const searchRecord = (id: string, signal: AbortSignal) => getJson<SearchRecord>(`/api/search/record?${new URLSearchParams({ id })}`, signal)

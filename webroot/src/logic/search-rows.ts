@@ -111,7 +111,7 @@ function findDocument({ id, kind, title, document }: Hit): Pick<Row, 'document' 
 /** YouTube names the channel of an artist "Artist - Topic". */
 export const namePerson = ({ kind, person = '' }: Hit): string => (kind === 'watch' ? person.replace(/ - Topic$/, '') : nameOf(person))
 
-function rowOf(hit: Hit, life: Life | null | undefined): Row {
+export function rowOf(hit: Hit, life: Life | null | undefined): Row {
   const title = titleOf(hit)
   const isDerivedPlace = hit.source === 'lake' && hit.kind === 'place'
   const person = namePerson(hit)

@@ -2,6 +2,7 @@
   import Search from '@lucide/svelte/icons/search'
   import { untrack } from 'svelte'
   import SearchAnswer from '../answers/SearchAnswer.svelte'
+  import { immichStatus } from '../api/immich'
   import { searchRecord } from '../api/search'
   import TopPlays from '../listening/TopPlays.svelte'
   import { nameOf } from '../logic/entries'
@@ -18,12 +19,14 @@
   import { PersonName } from '../people/person-name.svelte'
   import FilterBar from '../search/FilterBar.svelte'
   import Help from '../search/Help.svelte'
+  import ImmichRow from '../search/ImmichRow.svelte'
   import Notices from '../search/Notices.svelte'
   import RecordDialog from '../search/RecordDialog.svelte'
   import Results from '../search/Results.svelte'
   import WhenColumn from '../search/WhenColumn.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
+  import { Polled } from '../state/polled.svelte'
   import { router } from '../state/router.svelte'
   import { IndexStatus } from '../state/search-status.svelte'
   import { serverSearch } from '../state/search.svelte'
@@ -96,6 +99,15 @@
   const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed, personName.text))
   const offerText = $derived(parsed.some((filter) => !response?.total || (filter.type === 'place' && !asked)))
 
+  const immich = new Polled(immichStatus)
+  $effect(() => void (lake.isOwner && immich.load()))
+  const kindFilters = $derived([applied.kind, ...parsed.map((filter) => filter.type === 'kind' && filter.value)].filter((kinds) => !!kinds))
+  const allowsPhotos = $derived(kindFilters.every((kinds) => /\b(media|photos)\b/.test(String(kinds))))
+  const asksImmich = $derived(!!immich.latest?.smartSearch && !stale && !!response?.text && !question && applied.mode !== 'words' && allowsPhotos)
+  const isIndexing = $derived(!!response?.indexing)
+  /** The search for which Immich has found photos. */
+  let immichKey = $state('')
+
   /** The heading changes only when a search has finished, so that it does not flicker while typing. */
   let heading = $state.raw<{ words: string; query: string; lead: string } | undefined>()
   $effect.pre(() => {
@@ -105,9 +117,17 @@
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
     else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
     else if (question) heading = { words: '', query, lead: '' }
+    else if (!total && immichKey === key) heading = { words: w.immich.results.only, query, lead: '' }
     else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
 </script>
+
+<!-- Immich always finds something, so its row comes first only in a search for photos. -->
+{#snippet immichRow()}
+  {#if asksImmich && request}
+    {#key key}<ImmichRow {request} {isIndexing} onfound={(hasPhotos) => (immichKey = hasPhotos ? key : '')} />{/key}
+  {/if}
+{/snippet}
 
 <div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !!(status.latest ?? status.error)}>
   <label class="field phone">
@@ -127,10 +147,12 @@
     <div class="columns">
       <div>
         {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
+        {#if kindFilters.length}{@render immichRow()}{/if}
         <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} isBelowAnswer={!!question && local.rows[0]?.kind !== 'day'} />
         {#if isList && (hasMoreLocal || response?.next)}
           <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
         {/if}
+        {#if !kindFilters.length}{@render immichRow()}{/if}
       </div>
       {#if years.length}<WhenColumn {years} results={outcome?.when?.years ?? {}} />{/if}
     </div>

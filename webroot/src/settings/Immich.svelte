@@ -1,8 +1,9 @@
 <script lang="ts">
   import { errorText } from '../api/http'
-  import { connectImmich, disconnectImmich, immichStatus, syncImmich } from '../api/immich'
+  import { connectImmich, disconnectImmich, immichStatus, setSmartSearch, syncImmich } from '../api/immich'
   import { dateTime } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import Switch from '../parts/Switch.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
   import Section from './Section.svelte'
@@ -59,6 +60,12 @@
     {/if}
     {#if status?.state === 'failed'}<p class="wrong" lang="en">{status.problem}</p>{/if}
     {#each status?.missingPermissions ?? [] as permission (permission)}<p class="notice dim" data-testid="immich-notice">{s.missing[permission]}</p>{/each}
+    {#if isConnected}
+      <div class="line">
+        <span>{s.smartSearch} <span class="dim" id="immich-search-hint">{s.smartSearchHint}</span></span>
+        <Switch name={s.smartSearch} hideName on={!!status?.smartSearch} describedby="immich-search-hint" onswitch={(on) => run(setSmartSearch(on))} testid="immich-search" />
+      </div>
+    {/if}
     <details bind:open={isOpen} ontoggle={() => (url ||= status?.url ?? '')}>
       <summary class="link">{isConnected ? s.change : s.add}</summary>
       {#if isOpen}

@@ -50,6 +50,9 @@ public final class FakeImmich implements AutoCloseable {
     /** Replaces the replies to the paths that begin with a key. */
     final Map<String, HttpHandler> overrides = new ConcurrentHashMap<>();
 
+    /** What assets show, by ID. Smart search lists those with the query first, and then all others. */
+    public final Map<String, String> subjects = new ConcurrentHashMap<>();
+
     /** Its version, such as 302 for 3.2. */
     volatile int version = 300;
 
@@ -126,6 +129,10 @@ public final class FakeImmich implements AutoCloseable {
                             .encode();
                 case "/api/search/metadata" ->
                     new FakeImmichSearch(this).answer(new JsonObject(request)).encode();
+                case "/api/search/smart" ->
+                    new FakeImmichSearch(this)
+                            .answerSmart(new JsonObject(request))
+                            .encode();
                 case "/api/assets/statistics" -> statistics().encode();
                 case "/api/stacks" ->
                     new JsonArray(stacks.stream().map(FakeImmich::stack).toList()).encode();
@@ -198,6 +205,11 @@ public final class FakeImmich implements AutoCloseable {
     /** Answers a route as if the key lacked its permission. */
     public void refuse(String path) {
         overrides.put(path, replying(403, "{\"message\":\"Missing required permission\"}"));
+    }
+
+    /** Answers a route normally again. */
+    public void restore(String path) {
+        overrides.remove(path);
     }
 
     /** A handler that always gives this reply. */

@@ -1,5 +1,6 @@
 package datapunk.lake.app.e2e;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +67,34 @@ final class FakeImmichSearch {
             assets.put("nextCursor", hasMore ? "at" + (offset + size) : null);
         }
         return JsonObject.of("albums", results(List.of()), "assets", assets);
+    }
+
+    /** Like Immich, it has no threshold, and lists the assets of partners and every asset of a stack. */
+    JsonObject answerSmart(JsonObject request) {
+        boolean isNew = immich.version >= 302;
+        Set<String> known = isNew
+                ? Set.of("query", "language", "size", "filter")
+                : Set.of("query", "language", "size", "takenAfter", "takenBefore");
+        FakeImmich.require(known.containsAll(request.fieldNames()), "unknown field");
+        FakeImmich.require(request.getInteger("size") <= 1000, "size is too large");
+        JsonObject flat = request.copy();
+        JsonArray visible = JsonArray.of("timeline", "archive", "hidden");
+        if (isNew) {
+            JsonObject filter = request.getJsonObject("filter");
+            JsonObject taken = filter.getJsonObject("takenAt", JsonObject.of());
+            flat.put("takenAfter", taken.getString("gte"))
+                    .put("takenBefore", taken.getString("lte"))
+                    .put("withDeleted", !filter.containsKey("trashedAt"));
+            visible = filter.getJsonObject("visibility").getJsonArray("in");
+        }
+        List<JsonObject> found = visible.stream()
+                .flatMap(visibility -> matching(flat.put("visibility", visibility)).stream())
+                .sorted(Comparator.comparing(
+                        asset -> !request.getString("query").equals(immich.subjects.get(asset.getString("id")))))
+                .limit(request.getInteger("size"))
+                .toList();
+        JsonObject assets = results(found).putNull("nextPage");
+        return JsonObject.of("albums", results(List.of()), "assets", isNew ? assets.putNull("nextCursor") : assets);
     }
 
     /** The new form includes the trash unless its filter says otherwise. */

@@ -21,12 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ImmichFixture {
     static LakeUnderTest lake;
     static MediaLake media;
+    static Path folder;
     static ImmichRequests requests;
 
     FakeImmich immich;
 
     @BeforeAll
     static void start(@TempDir Path data) {
+        folder = data;
         lake = LakeUnderTest.fresh(data);
         media = new MediaLake(lake);
         requests = new ImmichRequests(lake.client);

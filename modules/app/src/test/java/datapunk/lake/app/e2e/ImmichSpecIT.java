@@ -55,15 +55,14 @@ class ImmichSpecIT {
             }
             if (!exchange.request().isEmpty()) {
                 check(operation.at("/requestBody/content/application~1json/schema"), exchange.request());
-                new JsonObject(exchange.request())
-                        .fieldNames()
-                        .forEach(name -> assertDeclared("MetadataSearchDto", name));
+                String schema = path.equals("/search/smart") ? "SmartSearchDto" : "MetadataSearchDto";
+                new JsonObject(exchange.request()).fieldNames().forEach(name -> assertDeclared(schema, name));
             }
             if (!exchange.reply().isEmpty()) {
                 check(operation.at("/responses/200/content/application~1json/schema"), exchange.reply());
             }
         }
-        assertEquals(9, paths.size(), paths::toString);
+        assertEquals(10, paths.size(), paths::toString);
         permissions.remove(""); // The version is public, and old documents name no permissions.
         assertTrue(PERMISSIONS.containsAll(permissions), permissions::toString);
         Stream.of("takenAfter", "takenBefore", "updatedBefore", "createdAfter", "createdBefore")
@@ -108,6 +107,17 @@ class ImmichSpecIT {
             for (String path : List.of("/thumbnail", "/thumbnail?size=2048", "/original", "/playback")) {
                 media.bytes(media.url("immich", "a.jpg") + path);
             }
+            requests.setSmartSearch(true);
+            immich.skipped.clear();
+            Await.value(
+                    "the photo is found",
+                    () ->
+                            media
+                                    .http()
+                                    .json("/api/search/immich?q=dog+2020&language=de")
+                                    .getJsonArray("results")
+                                    .stream()
+                                    .findAny());
             return immich.exchanges;
         }
     }
