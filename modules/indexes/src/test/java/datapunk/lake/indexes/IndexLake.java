@@ -40,6 +40,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -75,7 +76,7 @@ final class IndexLake {
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, new StoreConfig(database.url(), 2, true, StoreConfig.LocalFiles.NONE)),
                 new IngestModule(vertx, bus, data.resolve("tmp"), () -> Long.MAX_VALUE),
-                new SearchModule(vertx, bus, database.url(), new SearchConfig(data, false, "")),
+                new SearchModule(vertx, bus, database.url(), new SearchConfig(data, false, "", Map.of())),
                 new IndexesModule(
                         vertx, bus, database.url(), () -> Instant.now().plus(ahead)));
         modules.forEach(module -> module.start().await());

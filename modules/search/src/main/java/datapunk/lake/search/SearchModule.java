@@ -2,9 +2,6 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
-import datapunk.lake.embedding.ModelHub;
-import datapunk.lake.embedding.ModelStore;
-import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
@@ -45,35 +42,19 @@ public final class SearchModule implements LakeModule {
     private final MaintenanceVerticle maintenance;
     private final Deque<String> deployments = new ArrayDeque<>();
 
-    /** What can be downloaded, and from where. */
-    record ModelSource(PublishedModel model, ModelHub hub) {}
-
     /** Search on this bus, for the lake in this database. */
     public SearchModule(Vertx vertx, Bus bus, String databaseUrl, SearchConfig config) {
-        this(
-                vertx,
-                bus,
-                databaseUrl,
-                config,
-                new ModelSource(PublishedModel.MULTILINGUAL, new ModelHub(System.getenv())));
-    }
-
-    SearchModule(Vertx vertx, Bus bus, String databaseUrl, SearchConfig config, ModelSource source) {
         this.vertx = vertx;
         database = Database.at(databaseUrl);
         Pool pool = database.pool(vertx, Purpose.SEARCH, CONNECTIONS);
         Writes writes = database.writes(vertx, Purpose.WRITES, 1);
         var model = new ActiveModel((owner, id) -> new VectorRows(pool, writes, owner, id));
         var choice = new ModelChoice(
-                new ModelStore(config.data(), source.model()),
-                new ModelChoice.Settings(config.meaning(), config.model()),
-                model,
-                pool,
-                writes);
+                config.openStore(), new ModelChoice.Settings(config.meaning(), config.model()), model, pool, writes);
         accounts = new Accounts(bus, config.data().resolve("search"), model, this::updateIndex);
         embeddings = new EmbeddingVerticle(bus, accounts, new DiskReserve(config.data()));
         index = new IndexVerticle(bus, accounts, embeddings::request);
-        models = new ModelVerticle(bus, accounts, choice, source.hub(), embeddings::request);
+        models = new ModelVerticle(bus, accounts, choice, config.hub(), embeddings::request);
         search = new SearchVerticle(bus, accounts, choice, index::request, embeddings::request);
         answers = new AnswerVerticle(bus, accounts);
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);

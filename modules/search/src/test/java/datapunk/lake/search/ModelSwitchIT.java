@@ -44,8 +44,8 @@ class ModelSwitchIT extends IndexTestCase {
     @BeforeEach
     void publish() throws Exception {
         hub = new TestModelHub();
-        var model = new PublishedModel("a/b", "c", publish(WEIGHTS), publish("all-minilm-l6-v2-q-tokenizer.json"));
-        lake.source = new SearchModule.ModelSource(model, new ModelHub(Map.of("HF_ENDPOINT", hub.url())));
+        lake.published = new PublishedModel("a/b", "c", publish(WEIGHTS), publish("all-minilm-l6-v2-q-tokenizer.json"));
+        lake.hub = new ModelHub(Map.of("HF_ENDPOINT", hub.url()));
         startWithoutChoice();
         lake.load(owner, exports.mbox(KEPT));
         lake.settle(owner);
@@ -135,8 +135,8 @@ class ModelSwitchIT extends IndexTestCase {
         assertTrue(found.notice().orElseThrow().endsWith(ADVICE));
         assertEquals(List.of(), hub.requests);
 
-        var store = new ModelStore(lake.data, lake.source.model());
-        new ModelInstaller(store, _ -> {}).download(lake.source.hub());
+        var store = new ModelStore(lake.data, lake.published);
+        new ModelInstaller(store, _ -> {}).download(lake.hub);
         lake.await(owner, status -> status.meaning().embedded() == 1);
 
         lake.stopSearch();

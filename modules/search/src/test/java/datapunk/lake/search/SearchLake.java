@@ -59,8 +59,9 @@ final class SearchLake implements AutoCloseable {
     private SearchModule search;
 
     /** Until a test sets its own server, a download fails without a request. */
-    SearchModule.ModelSource source =
-            new SearchModule.ModelSource(PublishedModel.MULTILINGUAL, new ModelHub(Map.of("HF_ENDPOINT", "none")));
+    ModelHub hub = new ModelHub(Map.of("HF_ENDPOINT", "none"));
+
+    PublishedModel published = PublishedModel.MULTILINGUAL;
 
     SearchLake(TestDatabase database, Path data, boolean meaning) {
         this.database = database;
@@ -78,7 +79,7 @@ final class SearchLake implements AutoCloseable {
     }
 
     void startSearch(boolean meaning, String model) {
-        search = new SearchModule(vertx, bus, database.url(), new SearchConfig(data, meaning, model), source);
+        search = new SearchModule(vertx, bus, database.url(), new SearchConfig(data, meaning, model, published, hub));
         search.start().await();
     }
 

@@ -69,6 +69,7 @@ import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.search.AnswerRoutes;
 import datapunk.lake.web.search.BrowseRoutes;
 import datapunk.lake.web.search.McpRoute;
+import datapunk.lake.web.search.ModelRoutes;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.shards.KnownShards;
@@ -293,6 +294,7 @@ final class WebRoutes {
                         () -> phoneAddress.get().forShards())
                 .add(router);
         new SearchRoutes(bus).add(router);
+        new ModelRoutes(bus, WebConfig.OWNER).add(router);
         new AnswerRoutes(bus).add(router);
         new BrowseRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);

@@ -1865,6 +1865,71 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/SearchStatus'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/search/models:
+    get:
+      tags: [search]
+      operationId: listSearchModels
+      x-access: owner
+      summary: List the embedding models.
+      description: Administrator only. The files and the download are those of the process that answers.
+      responses:
+        '200': {$ref: '#/components/responses/SearchModels'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/model:
+    put:
+      tags: [search]
+      operationId: chooseSearchModel
+      x-access: owner
+      summary: Switch all processes to an installed model.
+      description: Administrator only. The model is tried first; if that fails (`model-unusable`), nothing changes.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+            example: {name: bundled}
+      responses:
+        '200': {$ref: '#/components/responses/SearchModels'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/models/{name}:
+    delete:
+      tags: [search]
+      operationId: removeSearchModel
+      x-access: owner
+      summary: Delete the folder of a model that is not in use.
+      description: Administrator only. Its embeddings are kept.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, example: multilingual}
+      responses:
+        '200': {$ref: '#/components/responses/SearchModels'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/models/{name}/download:
+    post:
+      tags: [search]
+      operationId: downloadSearchModel
+      x-access: owner
+      summary: Start or resume the download of a model from Hugging Face, and then switch to it.
+      description: Administrator only. Follow it with `GET /api/search/models`. A restart ends it.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, example: multilingual}
+      responses:
+        '202': {$ref: '#/components/responses/SearchModels'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [search]
+      operationId: cancelSearchModelDownload
+      x-access: owner
+      summary: Stop a download, or forget its failure.
+      description: Administrator only. What has arrived is kept for the next attempt.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, example: multilingual}
+      responses:
+        '200': {$ref: '#/components/responses/SearchModels'}
+        default: {$ref: '#/components/responses/Problem'}
   /mcp:
     post:
       tags: [search]
@@ -6039,6 +6104,11 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/SearchResults'}
+    SearchModels:
+      description: The embedding models.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/SearchModels'}
     SearchStatus:
       description: The progress of indexing.
       content:
@@ -9618,6 +9688,38 @@ components:
         text: {type: string}
         people: {type: array, items: {type: string}}
         links: {type: array, items: {type: string}}
+    SearchModels:
+      type: object
+      required: [active, fixed, enabled, suggested, models]
+      properties:
+        active: {type: string, description: The name of the model in use.}
+        fixed: {type: boolean, description: 'Whether the setting `lake.search.model` names it, so that no other can be chosen.'}
+        enabled: {type: boolean, description: The setting `lake.search.meaning`.}
+        problem: {type: string, description: Why the model in use does not work.}
+        suggested: {type: boolean, description: 'Whether the multilingual model would help. Choosing any model, also `bundled`, ends this for good.'}
+        models:
+          type: array
+          items:
+            type: object
+            required: [name, title, languages, bytes, installed, downloadable]
+            properties:
+              name: {type: string, description: '`bundled`, `multilingual` or the name of a folder.'}
+              title: {type: string, description: 'The name that its authors gave it, if known.'}
+              languages: {type: array, description: ISO 639-1 codes., items: {type: string}}
+              bytes: {type: integer, description: The size of its files.}
+              memoryBytes: {type: integer, description: How much more memory it needs than the bundled model.}
+              installed: {type: boolean}
+              downloadable: {type: boolean}
+              problem: {type: string, description: Why its folder cannot be used.}
+        download:
+          type: object
+          description: Present while a download runs or its model is tried, and after a failure.
+          required: [bytes, totalBytes]
+          properties:
+            bytes: {type: integer}
+            totalBytes: {type: integer}
+            secondsLeft: {type: integer}
+            error: {type: string}
     SearchStatus:
       type: object
       required: [pending, words, meaning]
@@ -9638,7 +9740,7 @@ components:
               type: string
               enum: ['on', 'off', disabled, unavailable]
               description: '`off` is set by the account, `disabled` by the setting `lake.search.meaning`.'
-            reason: {type: string, description: Why it is unavailable.}
+            reason: {type: string, description: 'Why it is unavailable, or what to run if the account had another model on its former shard.'}
             model: {type: string}
             languages: {type: array, description: ISO 639-1 codes., items: {type: string}}
             embedded: {type: integer, description: Records that have an embedding.}

@@ -20,6 +20,7 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.ImmichSearchApi;
+import datapunk.lake.bus.search.ModelsApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchIndexesApi;
@@ -74,6 +75,7 @@ class PinnedResponsesTest {
             IdentityApi.class,
             ImmichApi.class,
             ImmichSearchApi.class,
+            ModelsApi.class,
             IndexesApi.class,
             IngestApi.class,
             JournalApi.class,

@@ -26,6 +26,7 @@ import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.ListeningCommand;
+import datapunk.lake.app.cli.search.ModelsCommand;
 import datapunk.lake.app.cli.search.PeopleCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
@@ -66,6 +67,7 @@ import picocli.CommandLine.ScopeType;
             UndoCommand.class,
             RemoveCommand.class,
             SearchCommand.class,
+            ModelsCommand.class,
             PeopleCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,

@@ -92,10 +92,10 @@ public record LakeConfig(
         Settings all = main.with(data.resolve("lake.properties"));
         all.checkData(data, program);
         IgnoredSettings.combinations(all).forEach(notices);
-        return of(all, data);
+        return of(all, data, environment);
     }
 
-    private static LakeConfig of(Settings s, Path data) {
+    private static LakeConfig of(Settings s, Path data, Map<String, String> environment) {
         return new LakeConfig(
                 data,
                 s.text(Setting.HOST).orElse("127.0.0.1"),
@@ -116,7 +116,8 @@ public record LakeConfig(
                 new SearchConfig(
                         data,
                         s.flag(Setting.SEARCH_MEANING),
-                        s.text(Setting.SEARCH_MODEL).orElse("")),
+                        s.text(Setting.SEARCH_MODEL).orElse(""),
+                        environment),
                 new Backup(
                         s.text(Setting.BACKUP_FOLDER)
                                 .filter(text -> !BucketUrl.isUrl(text))

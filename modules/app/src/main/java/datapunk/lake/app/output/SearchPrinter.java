@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 /** Prints the responses of the search routes. */
 public final class SearchPrinter {
+    private static final int MAX_LISTED_LANGUAGES = 8;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm xxx", Locale.ROOT);
     private static final String INDENT = "  ";
 
@@ -148,8 +149,7 @@ public final class SearchPrinter {
             out.say("          Indexing has stopped: " + words.getString("problem"));
         }
         JsonObject meaning = status.getJsonObject("meaning");
-        String languages =
-                meaning.getJsonArray("languages").stream().map(String::valueOf).collect(Collectors.joining(", "));
+        String languages = describeLanguages(meaning.getJsonArray("languages"));
         out.say("Meaning:  "
                 + switch (meaning.getString("state")) {
                     case "on" ->
@@ -159,6 +159,16 @@ public final class SearchPrinter {
                     case "disabled" -> "disabled by the setting lake.search.meaning";
                     default -> "unavailable. " + meaning.getString("reason", "");
                 });
+        if (meaning.getString("state").equals("on") && meaning.containsKey("reason")) {
+            out.say("          " + meaning.getString("reason"));
+        }
+    }
+
+    /** Returns the codes of a few languages, or the number of many. */
+    public static String describeLanguages(JsonArray codes) {
+        return codes.size() > MAX_LISTED_LANGUAGES
+                ? TextFormat.number(codes.size(), "language")
+                : codes.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     private static String progress(JsonObject part, String done, String noun) {

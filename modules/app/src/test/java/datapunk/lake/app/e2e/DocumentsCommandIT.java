@@ -44,7 +44,7 @@ class DocumentsCommandIT {
         }
     }
 
-    private static void assertPrints(int code, String text, CommandResult result) {
+    static void assertPrints(int code, String text, CommandResult result) {
         assertEquals(code, result.code(), result::toString);
         assertTrue((code == 0 ? result.out() : result.err()).contains(text), result::toString);
     }

@@ -29,12 +29,21 @@ public final class LakeUnderTest implements AutoCloseable {
 
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
     private static final Map<String, String> DEFAULTS = Map.of(
-            "LAKE_PORT", "0",
-            "LAKE_DATABASE_POOL", "4",
-            "LAKE_REDIS_URL", NO_REDIS,
-            "LAKE_UPLOAD_BYTES", "4g",
-            "LAKE_SEARCH_MEANING", "false",
-            "LAKE_BACKUP_KEEP", "0");
+            "LAKE_PORT",
+            "0",
+            "LAKE_DATABASE_POOL",
+            "4",
+            "LAKE_REDIS_URL",
+            NO_REDIS,
+            "LAKE_UPLOAD_BYTES",
+            "4g",
+            "LAKE_SEARCH_MEANING",
+            "false",
+            // A download fails without a request, unless a test names its own server.
+            "HF_ENDPOINT",
+            "none",
+            "LAKE_BACKUP_KEEP",
+            "0");
 
     private final LakeConfig config;
     private final Optional<TestDatabase> database;

@@ -51,7 +51,7 @@ public final class ModelsApi {
             @JsonField(omitEmpty = true) String problem,
             boolean suggested,
             List<Model> models,
-            Optional<Download> download)
+            @JsonField(omitEmpty = true) Optional<Download> download)
             implements BusMessage {}
 
     /**
@@ -67,7 +67,7 @@ public final class ModelsApi {
             String title,
             List<String> languages,
             long bytes,
-            Optional<Long> memoryBytes,
+            @JsonField(omitEmpty = true) Optional<Long> memoryBytes,
             boolean installed,
             boolean downloadable,
             @JsonField(omitEmpty = true) String problem) {}
@@ -76,6 +76,6 @@ public final class ModelsApi {
     public record Download(
             long bytes,
             long totalBytes,
-            Optional<Long> secondsLeft,
+            @JsonField(omitEmpty = true) Optional<Long> secondsLeft,
             @JsonField(omitEmpty = true) String error) {}
 }

@@ -82,6 +82,12 @@ final class AuditRules {
             on("PATCH /api/alerts/rules/{rule}", AuditAction.ALERT_RULE_CHANGED).withSubject(path("rule")),
             on("PATCH /api/cache/regions/{name}", AuditAction.CACHE_CHANGED).withSubject(path("name")),
             on("PATCH /api/cache/warmer", AuditAction.CACHE_CHANGED),
+            on("PUT /api/search/model", AuditAction.MODEL_CHOSEN).withSubject(field("name")),
+            on("DELETE /api/search/models/{name}", AuditAction.MODEL_REMOVED).withSubject(path("name")),
+            on("POST /api/search/models/{name}/download", AuditAction.MODEL_DOWNLOAD_STARTED)
+                    .withSubject(path("name")),
+            on("DELETE /api/search/models/{name}/download", AuditAction.MODEL_DOWNLOAD_CANCELLED)
+                    .withSubject(path("name")),
             on("PUT /api/log-level", AuditAction.LOG_LEVEL_CHANGED).withSubject(field("level")),
             on("POST /api/profile", AuditAction.PROFILE_RECORDED),
             on("POST /api/maps", AuditAction.MAP_ADDED),
