@@ -1,5 +1,5 @@
 import type { Schemas } from '../schema'
-import { getJson, send } from './http'
+import { getJson, putJson, send } from './http'
 
 export type SearchMode = Schemas['SearchMode']
 export type FilterType = ParsedFilter['type']
@@ -9,6 +9,8 @@ export type ParsedFilter = SearchResponse['filters'][number]
 export type SearchResponse = Schemas['SearchResults']
 export type ImmichResults = Schemas['ImmichResults']
 export type SearchRecord = Schemas['SearchRecord']
+export type SearchModels = Schemas['SearchModels']
+export type SearchModel = SearchModels['models'][number]
 /** Only an API key gets the status without its counts. */
 export type SearchStatus = Schemas['SearchStatus'] & { words: { indexed: number }; meaning: { embedded: number } }
 
@@ -57,3 +59,17 @@ export const searchStatus = (signal: AbortSignal) => getJson<SearchStatus>('/api
 
 export const setMeaning = async (meaning: boolean): Promise<SearchStatus> =>
   (await (await send('/api/search/settings', { method: 'PUT', headers: JSON_BODY, body: JSON.stringify({ meaning }) })).json()) as SearchStatus
+
+/** Only the administrator may list and change the models. */
+export const listModels = () => getJson<SearchModels>('/api/search/models')
+
+export const chooseModel = (name: string) => putJson<SearchModels>('/api/search/model', { name })
+
+const changeModel = async (method: string, name: string, suffix = '') =>
+  (await (await send(`/api/search/models/${encodeURIComponent(name)}${suffix}`, { method })).json()) as SearchModels
+
+export const downloadModel = (name: string) => changeModel('POST', name, '/download')
+
+export const cancelDownload = (name: string) => changeModel('DELETE', name, '/download')
+
+export const removeModel = (name: string) => changeModel('DELETE', name)

@@ -20,6 +20,7 @@
   import FilterBar from '../search/FilterBar.svelte'
   import Help from '../search/Help.svelte'
   import ImmichRow from '../search/ImmichRow.svelte'
+  import ModelSuggestion from '../search/ModelSuggestion.svelte'
   import Notices from '../search/Notices.svelte'
   import RecordDialog from '../search/RecordDialog.svelte'
   import Results from '../search/Results.svelte'
@@ -117,7 +118,7 @@
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
     else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
     else if (question) heading = { words: '', query, lead: '' }
-    else if (!total && immichKey === key) heading = { words: w.immich.results.only, query, lead: '' }
+    else if (!total && immichKey === key) heading = { words: w.immich.results.only, query: response?.text ?? query, lead: '' }
     else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
 </script>
@@ -143,6 +144,7 @@
   {/if}
   <FilterBar {chips} {likeTitle} {offerText} people={[...new Set(hits.flatMap((hit) => (hit.person ? [nameOf(hit.person)] : [])))]} active={isActive} />
   <Notices {outcome} status={status.latest} onretry={() => retries++} />
+  {#if lake.isOwner && status.latest?.meaning.state === 'on'}<ModelSuggestion />{/if}
   {#if isActive}
     <div class="columns">
       <div>

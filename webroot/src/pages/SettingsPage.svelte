@@ -102,7 +102,7 @@
       {#if group === 'general'}
         <Look />
         <Streets />
-        <SearchIndex />
+        <SearchIndex isTarget={router.route.id === 'search' && !!loaded} />
         <TextRecognition isTarget={router.route.id === 'ocr' && !!loaded} />
       {:else if group === 'history'}
         <Homes />

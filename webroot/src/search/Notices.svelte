@@ -22,12 +22,13 @@
   {/if}
   {#each new Set(response?.unknown_operators) as word (word)}<p>{s.unknownOperator(word)}</p>{/each}
   {#if response?.notice && meaning && meaning.state !== 'on'}
-    <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings">{s.toSettings}</a></p>
+    <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings/search">{s.toSettings}</a></p>
   {:else if response?.notice && status}
     <p lang="en">{response.notice}</p>
   {/if}
+  {#if meaning?.reason && (response?.notice || meaning.state === 'on')}<p lang="en">{meaning.reason}</p>{/if}
   {#if status?.words.problem}
-    <p>{s.indexProblem} <a class="link" href="#/settings">{s.toSettings}</a></p>
+    <p>{s.indexProblem} <a class="link" href="#/settings/search">{s.toSettings}</a></p>
   {:else if response?.indexing}
     <p>{s.indexing}</p>
   {/if}

@@ -34,6 +34,11 @@ export class IndexStatus {
   /** Takes the status that a change returned, and follows it from there. */
   set(status: SearchStatus): void {
     this.latest = status
+    this.reload()
+  }
+
+  /** Asks again after a change that may have caused work. */
+  reload(): void {
     this.#requests++
   }
 }

@@ -1,4 +1,4 @@
-import { count, percentText, plural } from './format'
+import { bytes, count, percentText, plural } from './format'
 import townNames from './de-towns.json'
 import type { search as en } from './en-search'
 
@@ -115,7 +115,35 @@ export const search: typeof en = {
     meaningText: 'Findet auch Texte, die dasselbe mit anderen Wörtern sagen. Läuft auf diesem Server.',
     embedded: (n) => `${plural(n, 'Datensatz', 'Datensätze')} verarbeitet.`,
     embedding: (n, total) => `${count(n)} von ${plural(total, 'Datensatz', 'Datensätzen')} verarbeitet.`,
-    model: (name, languages) => `Modell: ${name} (${languages}).`,
+    model: (name) => `Modell: ${name}`,
+  },
+
+  models: {
+    suggestion: 'Das mehrsprachige Modell würde die Suche nach Bedeutung für Texte verbessern, die nicht auf Englisch sind.',
+    decline: 'Nein, danke',
+    bundled: 'Mitgeliefertes Modell',
+    multilingual: 'Mehrsprachiges Modell',
+    languages: (n) => plural(n, 'Sprache', 'Sprachen'),
+    inUse: 'Aktiv',
+    selected: 'Ausgewählt',
+    downloadSize: (n) => `Downloadgröße: ${bytes(n)}.`,
+    diskSize: (n) => `Belegt ${bytes(n)} Speicherplatz.`,
+    memory: (n) => `Braucht etwa ${bytes(n)} mehr Arbeitsspeicher als das mitgelieferte Modell.`,
+    source: 'Der Server lädt es von Hugging Face herunter.',
+    effect: 'Es gilt für alle Konten, und alle Texte werden neu verarbeitet. Die Suche nach Wörtern funktioniert währenddessen weiter.',
+    switchEffect: 'Ein Wechsel gilt für alle Konten. Texte, die dieses Modell noch nicht kennt, werden neu verarbeitet.',
+    actions: { download: 'Herunterladen und verwenden', retry: 'Erneut versuchen', cancel: 'Abbrechen', use: 'Verwenden', remove: 'Entfernen' },
+    downloading: 'Wird heruntergeladen …',
+    progress: (n, total) => `${bytes(n)} von ${bytes(total)}.`,
+    background: 'Du kannst diese Seite schließen.',
+    checking: 'Das Modell wird geprüft …',
+    failed: 'Das Modell konnte nicht hinzugefügt werden.',
+    unusable: 'Dieses Modell kann nicht verwendet werden.',
+    removeTitle: (name) => `„${name}“ entfernen?`,
+    removeText: 'Die Dateien des Modells werden vom Server gelöscht. Deine Daten bleiben erhalten, und du kannst das Modell erneut herunterladen.',
+    removeOwnText: 'Der Ordner des Modells wird vom Server gelöscht. Deine Daten bleiben erhalten, aber dieses Modell lässt sich hier nicht erneut herunterladen.',
+    fixed: 'Die Einstellung lake.search.model legt das Modell fest. Entferne sie und starte den Server neu, um hier eines zu wählen.',
+    disabled: 'Schalte lake.search.meaning ein und starte den Server neu, um ein Modell zu wählen.',
   },
 
   townNames,

@@ -1,4 +1,4 @@
-import { count, percentText, plural } from './format'
+import { bytes, count, percentText, plural } from './format'
 
 /** The search page and its settings. */
 export const search = {
@@ -116,7 +116,35 @@ export const search = {
     meaningText: 'Finds “hotel booking” when you type “place to sleep”. Runs on this server.',
     embedded: (n: number) => `${plural(n, 'record')} processed.`,
     embedding: (n: number, total: number) => `${count(n)} of ${plural(total, 'record')} processed.`,
-    model: (name: string, languages: string) => `Model: ${name} (${languages}).`,
+    model: (name: string) => `Model: ${name}`,
+  },
+
+  models: {
+    suggestion: 'The multilingual model would improve search by meaning for texts that are not in English.',
+    decline: 'No thanks',
+    bundled: 'Bundled model',
+    multilingual: 'Multilingual model',
+    languages: (n: number) => plural(n, 'language'),
+    inUse: 'In use',
+    selected: 'Selected',
+    downloadSize: (n: number) => `Download: ${bytes(n)}.`,
+    diskSize: (n: number) => `Takes ${bytes(n)} of disk space.`,
+    memory: (n: number) => `Needs about ${bytes(n)} more memory than the bundled model.`,
+    source: 'The server downloads it from Hugging Face.',
+    effect: 'It applies to all accounts, and all texts are processed again. Search by words works meanwhile.',
+    switchEffect: 'Switching applies to all accounts. Texts that are new to this model are processed again.',
+    actions: { download: 'Download and use', retry: 'Try again', cancel: 'Cancel', use: 'Use', remove: 'Remove' },
+    downloading: 'Downloading…',
+    progress: (n: number, total: number) => `${bytes(n)} of ${bytes(total)}.`,
+    background: 'You can close this page.',
+    checking: 'Checking the model…',
+    failed: 'The model could not be added.',
+    unusable: 'This model cannot be used.',
+    removeTitle: (name: string) => `Remove “${name}”?`,
+    removeText: 'This deletes the model’s files from the server. Your data is kept, and you can download the model again.',
+    removeOwnText: 'This deletes the model’s folder from the server. Your data is kept, but the lake cannot download this model again.',
+    fixed: 'The setting lake.search.model selects the model. To choose one here, remove that setting and restart the lake.',
+    disabled: 'To choose a model, turn on lake.search.meaning and restart the lake.',
   },
 
   /** The towns that have another name in this language, by their ID. */

@@ -7,6 +7,7 @@ import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,9 @@ abstract class BrowserTestCase {
 
     LakeUnderTest lake;
 
+    /** The environment variables of the lake, to which a constructor can add. */
+    final Map<String, String> settings = new HashMap<>();
+
     private final Set<With> options;
     private final List<BrowserSession> sessions = new ArrayList<>();
 
@@ -65,14 +69,15 @@ abstract class BrowserTestCase {
         if (options.contains(With.SAMPLE_ON_OFFER)) {
             SampleYear.offer(data);
         }
+        settings.putAll(Map.of(
+                "LAKE_PORT", String.valueOf(FreePorts.one()),
+                "LAKE_OPEN", String.valueOf(!options.contains(With.TOKEN)),
+                "LAKE_SEARCH_MEANING", String.valueOf(options.contains(With.SEARCH_BY_MEANING)),
+                "LAKE_REDIS_URL", TestServers.redisUrl() + "/" + (1 + LAKES.getAndIncrement() % 15)));
         lake = LakeUnderTest.withSettings(
                 options.contains(With.SAMPLE) ? SampleYear.copyDatabase() : LakeUnderTest.newDatabase(),
                 data,
-                Map.of(
-                        "LAKE_PORT", String.valueOf(FreePorts.one()),
-                        "LAKE_OPEN", String.valueOf(!options.contains(With.TOKEN)),
-                        "LAKE_SEARCH_MEANING", String.valueOf(options.contains(With.SEARCH_BY_MEANING)),
-                        "LAKE_REDIS_URL", TestServers.redisUrl() + "/" + (1 + LAKES.getAndIncrement() % 15)));
+                settings);
         if (options.contains(With.SAMPLE)) {
             lake.settle(); // The search index is not part of the copied database.
         }
