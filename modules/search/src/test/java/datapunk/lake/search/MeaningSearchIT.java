@@ -36,6 +36,19 @@ class MeaningSearchIT extends QueryTestCase {
     }
 
     @Test
+    void automaticModeWeighsAMatchByHowMuchOfTheQueryItHas() {
+        // The word is beyond the embedded part of its email, and another text is about trains.
+        assertEquals(
+                List.of(DINNER, "train timetable"),
+                lake.titles(automatic("station")).subList(0, 2));
+        assertEquals(
+                "train timetable",
+                first(automatic("railway departure schedule arrival platform corner"))
+                        .title()
+                        .value());
+    }
+
+    @Test
     void hybridIsTheDefaultOnlyForLanguagesThatTheModelKnows() {
         Map<String, Mode> modes = Map.of(
                 "hotel booking", Mode.HYBRID,

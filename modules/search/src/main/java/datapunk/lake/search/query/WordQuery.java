@@ -114,7 +114,7 @@ final class WordQuery {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
             all.add(optional.getLast(), Occur.FILTER);
         }
-        if (ranked.size() <= SHORT_QUERY_WORDS && corrections.isEmpty()) {
+        if (ranked.size() <= SHORT_QUERY_WORDS) {
             whole.add(all.build());
         }
     }
@@ -198,7 +198,7 @@ final class WordQuery {
         return query.setMinimumNumberShouldMatch(hasPhrase ? 0 : 1).build();
     }
 
-    /** The records that have every word of a short query as it was typed. */
+    /** The records that have every word of a short query, or its correction. */
     Query matchAllWords() {
         return new DisjunctionMaxQuery(whole, 0);
     }
