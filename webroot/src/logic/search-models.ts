@@ -8,10 +8,10 @@ export type ModelAction = 'download' | 'retry' | 'cancel' | 'use' | 'remove'
 export function listActions(model: SearchModel, { active, fixed, enabled, problem, download }: SearchModels): ModelAction[] {
   if (download && model.downloadable) return download.error ? ['retry', 'cancel'] : ['cancel']
   if (model.name === active) return enabled && model.downloadable && (problem || !model.installed) ? ['download'] : []
-  // A running download switches to its model when it ends, which would undo another choice.
+  // Another choice would cancel a running download.
   const canChoose = enabled && !fixed && !model.problem && (!download || !!download.error)
   const actions: ModelAction[] = canChoose ? [model.installed ? 'use' : 'download'] : []
-  return model.installed && model.name !== BUNDLED ? [...actions, 'remove'] : actions
+  return (model.installed || model.partialBytes) && model.name !== BUNDLED ? [...actions, 'remove'] : actions
 }
 
 const RATE_WINDOW = 60_000

@@ -52,15 +52,20 @@ final class LoadedModel implements AutoCloseable {
     }
 
     private static void requireIntact(ModelFiles files, Manifest.HashedFile file) {
-        String location = files.location(file.name());
         try {
-            if (!Sha256.of(Path.of(location)).equals(file.sha256())) {
+            if (!Sha256.of(Path.of(files.location(file.name()))).equals(file.sha256())) {
                 throw new IOException("it is damaged");
             }
         } catch (IOException e) {
-            throw new ModelException(
-                    "Cannot read " + location + ": " + Messages.reason(e) + ". " + PublishedModel.adviseAdding(), e);
+            throw explainUnreadable(e);
         }
+    }
+
+    private static ModelException explainUnreadable(IOException failure) {
+        return new ModelException(
+                "Cannot read a file of the multilingual model: " + Messages.reason(failure) + ". "
+                        + PublishedModel.adviseAdding(),
+                failure);
     }
 
     /** Computes the centre, and finds a token limit that is too high at once rather than at the first long text. */
@@ -117,8 +122,7 @@ final class LoadedModel implements AutoCloseable {
             }
             return finish.apply(mean);
         } catch (IOException e) {
-            throw new ModelException(
-                    "Cannot read " + location + ": " + Messages.reason(e) + ". " + PublishedModel.adviseAdding(), e);
+            throw explainUnreadable(e);
         } catch (OrtException | IllegalArgumentException e) {
             throw new ModelException(
                     "Cannot run " + location + ": " + Messages.reason(e)

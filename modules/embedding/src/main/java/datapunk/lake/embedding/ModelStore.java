@@ -62,6 +62,13 @@ public record ModelStore(Path data, PublishedModel published) {
                         file -> Files.isRegularFile(locate(PublishedModel.NAME).resolve(file.name())));
     }
 
+    /** Returns the size of what an unfinished download has left. */
+    public long countPartialBytes() {
+        File[] files =
+                isInstalled() ? null : locate(PublishedModel.NAME).toFile().listFiles();
+        return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
+    }
+
     /** Returns a value that changes when a file in a model's folder is added, removed or replaced. */
     public List<Long> readVersion(String name) {
         File[] files = name.isEmpty() ? null : locate(name).toFile().listFiles((_, file) -> !file.endsWith(".part"));

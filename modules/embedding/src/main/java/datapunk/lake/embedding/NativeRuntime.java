@@ -4,10 +4,13 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /** Starts ONNX Runtime and the tokenizer library once per process, with telemetry off. */
@@ -31,6 +34,20 @@ final class NativeRuntime {
             environment = createEnvironment();
         }
         return environment;
+    }
+
+    /** Returns freed memory to the system. glibc would keep that of each model that was ever loaded. */
+    static void trimMemory() {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "systemTrimNativeHeap",
+                            new Object[0],
+                            new String[0]);
+        } catch (JMException _) {
+            // This Java cannot do it.
+        }
     }
 
     private static OrtEnvironment createEnvironment() {

@@ -125,6 +125,7 @@ final class OnnxModel implements EmbeddingModel {
         loaded = null;
         if (model != null) {
             model.close();
+            NativeRuntime.trimMemory();
         }
     }
 }

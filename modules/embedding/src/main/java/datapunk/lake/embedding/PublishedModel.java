@@ -22,7 +22,7 @@ public record PublishedModel(String repository, String revision, PinnedFile weig
                     "tokenizer.json", 9_081_518, "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8"));
 
     /** How much more memory a process needs than with the bundled model, rounded up from {@code bench search}. */
-    public static final long MEMORY_BYTES = 400_000_000;
+    public static final long MEMORY_BYTES = 300_000_000;
 
     private static final int MAX_KEYWORDS = 3;
 

@@ -57,7 +57,12 @@ final class ModelVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         bus.answer(ModelsApi.LIST, request -> describe(request.owner()));
-        bus.answer(ModelsApi.USE, request -> change(request, this::use));
+        bus.answer(
+                ModelsApi.USE,
+                request -> change(request, model -> {
+                    use(model);
+                    cancelDownload(PublishedModel.NAME);
+                }));
         bus.answer(ModelsApi.DOWNLOAD, request -> change(request, this::startDownload));
         bus.answer(ModelsApi.CANCEL, request -> change(request, this::cancelDownload));
         bus.answer(
@@ -110,7 +115,6 @@ final class ModelVerticle extends VerticleBase {
 
     private void use(String model) {
         choice.choose(model);
-        download = download.filter(one -> one.error().isEmpty());
         accounts.known().forEach(updateEmbeddings);
     }
 

@@ -111,9 +111,14 @@ class ModelSwitchIT extends IndexTestCase {
         assertTrue(ask(ModelsApi.DOWNLOAD, NAME).download().isPresent());
         lake.await(owner, _ -> !hub.requests.isEmpty());
         assertEquals(Optional.empty(), ask(ModelsApi.CANCEL, NAME).download());
+        ask(ModelsApi.DOWNLOAD, NAME);
+        assertEquals(Optional.empty(), ask(ModelsApi.USE, "bundled").download());
         hub.gate.complete(true);
         hub.files.get(WEIGHTS)[0]++;
         assertTrue(download().download().orElseThrow().error().contains("SHA-256"));
+        assertEquals(
+                Optional.of(lake.published.tokenizer().bytes()),
+                list().models().get(1).partialBytes());
         assertRefused(ADVICE, ModelsApi.USE, NAME);
         Files.writeString(lake.data.resolve("models").resolve(NAME).resolve(WEIGHTS), "damaged");
         assertRefused("it is damaged", ModelsApi.USE, NAME);

@@ -1881,7 +1881,7 @@ paths:
       operationId: chooseSearchModel
       x-access: owner
       summary: Switch all processes to an installed model.
-      description: Administrator only. The model is tried first; if that fails (`model-unusable`), nothing changes.
+      description: Administrator only. The model is tried first; if that fails (`model-unusable`), nothing changes. Otherwise a running download is cancelled.
       requestBody:
         required: true
         content:
@@ -9708,6 +9708,7 @@ components:
               languages: {type: array, description: ISO 639-1 codes., items: {type: string}}
               bytes: {type: integer, description: The size of its files.}
               memoryBytes: {type: integer, description: How much more memory it needs than the bundled model.}
+              partialBytes: {type: integer, description: What an unfinished download has left.}
               installed: {type: boolean}
               downloadable: {type: boolean}
               problem: {type: string, description: Why its folder cannot be used.}

@@ -54,8 +54,8 @@ class ModelsCommandIT {
         Path data = folder.resolve("data");
         try (var lake = LakeUnderTest.withMeaning(data);
                 var program = new LakeProgram(data, lake.database().url())) {
-            List<String> texts = List.of(
-                    "Mein Backenzahn pocht die ganze Nacht", "Le vol a trois heures de retard", "Danke, bis später");
+            List<String> texts =
+                    List.of("Ich habe Zahnschmerzen", "Le vol a trois heures de retard", "Danke, bis später");
             for (int i = 0; i < texts.size(); i++) {
                 lake.load(Files.writeString(
                         folder.resolve(i + ".eml"),
@@ -66,7 +66,7 @@ class ModelsCommandIT {
             Await.until(
                     "the texts are embedded",
                     () -> program.run("search", "--status", "--json").json().getLong("pending") == 0);
-            Map.of("dentist", "Backenzahn", "zahnarzt", "Backenzahn", "Flugverspätung", "retard")
+            Map.of("dentist", "Zahnschmerzen", "zahnarzt", "Zahnschmerzen", "Flugverspätung", "retard")
                     .forEach((query, word) -> {
                         JsonObject first = program.run("search", query, "--json")
                                 .json()

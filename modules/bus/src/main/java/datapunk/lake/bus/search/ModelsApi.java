@@ -60,6 +60,7 @@ public final class ModelsApi {
      * @param title the name that its authors gave it, if known
      * @param bytes the size of its files
      * @param memoryBytes how much more memory it needs than the bundled one, if known
+     * @param partialBytes what an unfinished download has left
      * @param problem why its folder cannot be used, or empty
      */
     public record Model(
@@ -68,6 +69,7 @@ public final class ModelsApi {
             List<String> languages,
             long bytes,
             @JsonField(omitEmpty = true) Optional<Long> memoryBytes,
+            @JsonField(omitEmpty = true) Optional<Long> partialBytes,
             boolean installed,
             boolean downloadable,
             @JsonField(omitEmpty = true) String problem) {}

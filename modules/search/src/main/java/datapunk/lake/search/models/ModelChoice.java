@@ -149,6 +149,7 @@ public final class ModelChoice {
                         one.languages(),
                         one.bytes(),
                         Optional.of(PublishedModel.MEMORY_BYTES).filter(_ -> one.downloadable()),
+                        Optional.of(store.countPartialBytes()).filter(bytes -> bytes > 0 && one.downloadable()),
                         one.installed(),
                         one.downloadable(),
                         one.problem()))

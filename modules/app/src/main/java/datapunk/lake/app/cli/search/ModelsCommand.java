@@ -174,10 +174,12 @@ public final class ModelsCommand implements Callable<Integer> {
                     TextFormat.bytes(model.getLong("bytes")),
                     SearchPrinter.describeLanguages(model.getJsonArray("languages"))));
             notes.add(model.getString("problem", ""));
+            if (model.containsKey("partialBytes")) {
+                notes.add("An unfinished download takes " + TextFormat.bytes(model.getLong("partialBytes")) + ".");
+            }
             if (!isInstalled && !isActive) {
-                notes.add(
-                        "For other languages than English, with about " + TextFormat.bytes(model.getLong("memoryBytes"))
-                                + " more memory, run: " + CommandName.with("models add " + name));
+                notes.add("For languages other than English, with about " + model.getLong("memoryBytes") / 1_000_000
+                        + " MB more memory, run: " + CommandName.with("models add " + name));
             }
         }
         JsonObject download = state.getJsonObject("download");
