@@ -124,7 +124,7 @@ public final class ModelHub {
             var unused = new AtomicReference<@Nullable PasswordAuthentication>(
                     new PasswordAuthentication(user[0], user.length == 2 ? user[1].toCharArray() : new char[0]));
             request.setAuthenticator(new Authenticator() {
-                /** A wrong password is tried only once. */
+                // A wrong password is tried only once.
                 @Override
                 protected @Nullable PasswordAuthentication getPasswordAuthentication() {
                     return getRequestorType() == RequestorType.PROXY ? unused.getAndSet(null) : null;

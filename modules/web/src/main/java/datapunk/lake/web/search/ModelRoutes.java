@@ -11,6 +11,7 @@ import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
 
 /** The routes for embedding models. Only the administrator may use them, because all accounts share the model. */
 public record ModelRoutes(Bus bus, Owner owner) {
@@ -29,20 +30,18 @@ public record ModelRoutes(Bus bus, Owner owner) {
                 .handler(JsonBody.receiver())
                 .handler(ownerOnly)
                 .handler(this::use);
-        router.delete(PATH + "/:name")
-                .handler(ownerOnly)
-                .handler(ctx -> change(ctx, 200, ModelsApi.REMOVE, ctx.pathParam("name")));
-        router.post(PATH + "/:name/download")
-                .handler(ownerOnly)
-                .handler(ctx -> change(ctx, 202, ModelsApi.DOWNLOAD, ctx.pathParam("name")));
-        router.delete(PATH + "/:name/download")
-                .handler(ownerOnly)
-                .handler(ctx -> change(ctx, 200, ModelsApi.CANCEL, ctx.pathParam("name")));
+        router.delete(PATH + "/:name").handler(ownerOnly).handler(ctx -> change(ctx, 200, ModelsApi.REMOVE));
+        router.post(PATH + "/:name/download").handler(ownerOnly).handler(ctx -> change(ctx, 202, ModelsApi.DOWNLOAD));
+        router.delete(PATH + "/:name/download").handler(ownerOnly).handler(ctx -> change(ctx, 200, ModelsApi.CANCEL));
     }
 
     private void use(RoutingContext ctx) {
         var body = BodyFields.read(ctx).explain("Send the name of a model, as in {\"name\": \"multilingual\"}.");
         change(ctx, 200, ModelsApi.USE, body.allow("name").require("name", String.class));
+    }
+
+    private void change(RoutingContext ctx, int status, Call<ModelsApi.ForModel, ModelsApi.Models> call) {
+        change(ctx, status, call, Objects.requireNonNull(ctx.pathParam("name")));
     }
 
     private void change(RoutingContext ctx, int status, Call<ModelsApi.ForModel, ModelsApi.Models> call, String name) {
