@@ -62,6 +62,8 @@ class ModelsCommandIT {
                         "From: kim@example.org\nDate: 1 May 2021 10:0" + i
                                 + " +0000\nSubject: Re\nContent-Type: text/plain; charset=utf-8\n\n" + texts.get(i)));
             }
+            // As in the launcher: without the optimising compiler, TLS and SHA-256 take minutes.
+            program.withVariable("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
             assertPrints(0, "now uses the model multilingual", program.runProcess("models", "add", "multilingual"));
             Await.until(
                     "the texts are embedded",
