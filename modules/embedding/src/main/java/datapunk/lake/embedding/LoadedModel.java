@@ -2,6 +2,7 @@ package datapunk.lake.embedding;
 
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
+import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -53,7 +54,7 @@ final class LoadedModel implements AutoCloseable {
 
     private static void requireIntact(ModelFiles files, Manifest.HashedFile file) {
         try {
-            if (!Sha256.of(Path.of(files.location(file.name()))).equals(file.sha256())) {
+            if (!new Sha256().add(Path.of(files.location(file.name()))).hex().equals(file.sha256())) {
                 throw new IOException("it is damaged");
             }
         } catch (IOException e) {

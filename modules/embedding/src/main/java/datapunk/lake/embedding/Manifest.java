@@ -1,7 +1,6 @@
 package datapunk.lake.embedding;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import datapunk.lake.model.hash.Sha256;
 import java.util.List;
 
 /**
@@ -38,7 +37,6 @@ record Manifest(
                 Integer.toString(maxTokens),
                 Integer.toString(queryPrefix.length()),
                 queryPrefix + documentPrefix + String.join("\n", centre));
-        return Sha256.of(ByteBuffer.wrap(definition.getBytes(StandardCharsets.UTF_8)))
-                .substring(0, 16);
+        return new Sha256().add(definition).hex().substring(0, 16);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.embedding;
 
+import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.Arena;
@@ -42,11 +43,14 @@ sealed interface ModelFiles {
         try (InputStream in = open(name)) {
             ByteBuffer bytes = arena.allocate(size(name)).asByteBuffer();
             byte[] chunk = new byte[1 << 16];
+            var hash = new Sha256();
             int count;
             while ((count = in.readNBytes(chunk, 0, Math.min(chunk.length, bytes.remaining()))) > 0) {
                 bytes.put(chunk, 0, count);
+                hash.add(chunk, count);
             }
-            String actual = Sha256.of(bytes.flip());
+            bytes.flip();
+            String actual = hash.hex();
             if (!actual.equals(file.sha256())) {
                 throw new ModelException(
                         location(name) + " has the SHA-256 " + actual + ", but its manifest says " + file.sha256()

@@ -1,6 +1,7 @@
 package datapunk.lake.embedding;
 
 import datapunk.lake.embedding.PublishedModel.PinnedFile;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.model.program.CommandName;
 import java.io.EOFException;
 import java.io.IOException;
@@ -72,7 +73,8 @@ public record ModelInstaller(ModelStore store, LongConsumer progress) {
             long done = 0;
             for (PinnedFile file : store.published().listFiles()) {
                 Path target = folder.resolve(file.name());
-                if (!Files.isRegularFile(target) || !Sha256.of(target).equals(file.sha256())) {
+                if (!Files.isRegularFile(target)
+                        || !new Sha256().add(target).hex().equals(file.sha256())) {
                     Path partial = folder.resolve(file.name() + ".part");
                     transfer(source, file, partial, done);
                     requireHash(file, partial);
@@ -133,7 +135,7 @@ public record ModelInstaller(ModelStore store, LongConsumer progress) {
     }
 
     private static void requireHash(PinnedFile file, Path partial) throws IOException {
-        String actual = Sha256.of(partial);
+        String actual = new Sha256().add(partial).hex();
         if (!actual.equals(file.sha256())) {
             Files.delete(partial);
             throw new ModelException(

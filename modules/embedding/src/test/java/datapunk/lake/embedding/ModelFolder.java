@@ -1,8 +1,8 @@
 package datapunk.lake.embedding;
 
+import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -50,6 +50,6 @@ record ModelFolder(Path data, String name) {
     }
 
     private String hash(String file) throws IOException {
-        return Sha256.of(ByteBuffer.wrap(Files.readAllBytes(file(file))));
+        return new Sha256().add(file(file)).hex();
     }
 }

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.embedding.PublishedModel.PinnedFile;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.TestModelHub;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class ModelInstallerTest {
         byte[] bytes = new byte[size];
         new Random(size).nextBytes(bytes);
         hub.files.put(name, bytes);
-        return new PinnedFile(name, size, Sha256.of(ByteBuffer.wrap(bytes)));
+        return new PinnedFile(name, size, new Sha256().add(bytes).hex());
     }
 
     @AfterEach
