@@ -21,6 +21,7 @@ import java.util.logging.Logger;
 /** Computes and deletes embeddings in the background. Of several processes with one model, only one computes them. */
 final class EmbeddingVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(EmbeddingVerticle.class.getName());
+    private static final String DUTY = "embedding ";
     private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
@@ -32,6 +33,8 @@ final class EmbeddingVerticle extends VerticleBase {
     private final DiskReserve disk;
     private final JobQueue queue = new JobQueue("search-embed", this::run, this::failed);
     private final Map<Owner, Long> pausedUntil = new ConcurrentHashMap<>();
+    /** The ID of the model whose duty this process has asked for, or empty. */
+    private String dutyModel = "";
 
     EmbeddingVerticle(Bus bus, Accounts accounts, DiskReserve disk) {
         this.disk = disk;
@@ -56,6 +59,7 @@ final class EmbeddingVerticle extends VerticleBase {
     }
 
     private Duration run(Owner owner) throws IOException {
+        releaseUnusableDuty(accounts.getModel().getEmbedder());
         long start = System.nanoTime();
         if (start - pausedUntil.getOrDefault(owner, start) < 0
                 && accounts.of(owner).index().isImporting()) {
@@ -84,8 +88,19 @@ final class EmbeddingVerticle extends VerticleBase {
         return AFTER_FAILURE;
     }
 
+    /** A process that no longer has a model must not keep the others from embedding with it. */
+    private void releaseUnusableDuty(Embedder embedder) {
+        if (!dutyModel.isEmpty()
+                && (!dutyModel.equals(embedder.id()) || !embedder.problem().isEmpty())) {
+            bus.ask(DutyApi.RELEASE, new DutyApi.ReleaseDuty(DUTY + dutyModel)).await();
+            dutyModel = "";
+        }
+    }
+
     private boolean isLeader(Embedder embedder) {
-        return bus.ask(DutyApi.TAKE, new DutyApi.TakeDuty("embedding " + embedder.id()))
+        releaseUnusableDuty(embedder);
+        dutyModel = embedder.id();
+        return bus.ask(DutyApi.TAKE, new DutyApi.TakeDuty(DUTY + dutyModel))
                 .await()
                 .held();
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.search;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,11 +11,13 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.search.ModelsApi;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.bus.store.live.DutyApi;
 import datapunk.lake.embedding.ModelHub;
 import datapunk.lake.embedding.ModelInstaller;
 import datapunk.lake.embedding.ModelStore;
 import datapunk.lake.embedding.PublishedModel;
 import datapunk.lake.embedding.PublishedModel.PinnedFile;
+import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.testkit.TestModelHub;
@@ -88,7 +91,10 @@ class ModelSwitchIT extends IndexTestCase {
             assertEquals(NAME, lake.settle(owner).meaning().model());
             assertEquals(List.of("Garden"), lake.titles(Request.automatic(owner, "blooming plants")));
             assertRefused("in use", ModelsApi.REMOVE, NAME);
+            assertTrue(lake.ask(DutyApi.TAKE, new DutyApi.TakeDuty(nameDuty())).held());
+            assertFalse(isDutyFree());
             ask(ModelsApi.USE, "bundled");
+            lake.await(owner, _ -> isDutyFree());
             assertEquals(1, lake.await(owner, _ -> true).meaning().embedded());
         } finally {
             isDone.set(true);
@@ -166,6 +172,15 @@ class ModelSwitchIT extends IndexTestCase {
         assertTrue(list().suggested());
         assertFalse(ask(ModelsApi.USE, "bundled").suggested());
         assertEquals(List.of(), hub.requests);
+    }
+
+    private String nameDuty() {
+        return "embedding " + lake.published.computeId();
+    }
+
+    private boolean isDutyFree() {
+        String lock = "select pg_try_advisory_xact_lock(" + Hash64.of("duty " + nameDuty()) + ")::int";
+        return assertDoesNotThrow(() -> lake.number(lock)) == 1;
     }
 
     private ModelsApi.Models download() {

@@ -4,7 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import java.time.Duration;
 
-/** The call of {@code store} for what only one process of a lake may do. */
+/** The calls of {@code store} for what only one process of a lake may do. */
 public final class DutyApi {
     /**
      * Takes a duty unless another process has it. A process keeps it until it ends or loses the database, so it has to ask
@@ -12,10 +12,16 @@ public final class DutyApi {
      */
     public static final Call<TakeDuty, Duty> TAKE = new Call<>("store.duty.take", Duration.ofSeconds(10));
 
+    /** Leaves a duty to other processes, if this one has it. */
+    public static final Call<ReleaseDuty, Duty> RELEASE = new Call<>("store.duty.release", Duration.ofSeconds(10));
+
     private DutyApi() {}
 
     /** Asks for a duty. */
     public record TakeDuty(String name) implements BusMessage {}
+
+    /** Gives up a duty. */
+    public record ReleaseDuty(String name) implements BusMessage {}
 
     /** Who has a duty. @param held whether it is this process */
     public record Duty(boolean held) implements BusMessage {}
