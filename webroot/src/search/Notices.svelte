@@ -24,7 +24,7 @@
   {#if response?.notice && meaning && meaning.state !== 'on'}
     <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings/search">{s.toSettings}</a></p>
   {:else if response?.notice && status}
-    <p lang="en">{response.notice}</p>
+    <p>{s.modelNotReady} {s.wordsOnly} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>
   {/if}
   {#if meaning?.reason && (response?.notice || meaning.state === 'on')}<p lang="en">{meaning.reason}</p>{/if}
   {#if status?.words.problem}

@@ -80,6 +80,7 @@ export const search: typeof en = {
     disabled: 'Die Suche nach Bedeutung ist auf diesem Server ausgeschaltet (lake.search.meaning).',
     unavailable: 'Die Suche nach Bedeutung ist auf diesem Server nicht verfügbar.',
   },
+  modelNotReady: 'Das Suchmodell war nicht bereit.',
   wordsOnly: 'Es wird nur nach Wörtern gesucht.',
   toSettings: 'Einstellungen öffnen',
 

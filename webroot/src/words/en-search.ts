@@ -81,6 +81,7 @@ export const search = {
     disabled: 'Search by meaning is turned off on this server (lake.search.meaning).',
     unavailable: 'Search by meaning is unavailable on this server.',
   },
+  modelNotReady: 'The search model was not ready.',
   wordsOnly: 'Showing word matches only.',
   toSettings: 'Open settings',
 

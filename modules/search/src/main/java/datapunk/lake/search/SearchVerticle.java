@@ -11,6 +11,7 @@ import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.embedding.PublishedModel;
@@ -48,6 +49,8 @@ final class SearchVerticle extends VerticleBase {
     private final Consumer<Owner> updateIndex;
     private final Consumer<Owner> updateEmbeddings;
     private final RequestThreads threads = new RequestThreads("search", THREADS);
+    /** Searches that need a model that is loading wait here, so that they hold up no others. */
+    private final RequestThreads waiting = new RequestThreads("search-waiting", 1);
 
     private interface Work<T> {
         T run(Account account) throws IOException;
@@ -125,7 +128,9 @@ final class SearchVerticle extends VerticleBase {
     private Future<SearchResults> search(SearchRequest request) {
         Requests.check(request);
         RequestScope scope = RequestScope.current();
-        return submit(request.owner(), account -> {
+        boolean mustWait = request.mode().orElse(Mode.WORDS) != Mode.WORDS
+                && accounts.getModel().getEmbedder().isLoading();
+        return submit(mustWait ? waiting : threads, request.owner(), account -> {
             scope.requireOpen();
             try (IndexSnapshot snapshot = account.index().forSearch()) {
                 var search = new Search(request, snapshot, account.rosters());
@@ -162,7 +167,11 @@ final class SearchVerticle extends VerticleBase {
     }
 
     private <T> Future<T> submit(Owner owner, Work<T> work) {
-        return threads.submit(() -> work.run(accounts.of(owner)))
+        return submit(threads, owner, work);
+    }
+
+    private <T> Future<T> submit(RequestThreads pool, Owner owner, Work<T> work) {
+        return pool.submit(() -> work.run(accounts.of(owner)))
                 .recover(e -> Future.failedFuture(e instanceof FaultException ? e : verifyIndex(owner, e)));
     }
 
@@ -199,6 +208,6 @@ final class SearchVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return threads.stop(vertx);
+        return Future.join(threads.stop(vertx), waiting.stop(vertx));
     }
 }

@@ -17,7 +17,10 @@ final class StatusReader {
 
     private StatusReader() {}
 
-    /** Removed text that is still in a file or an embedding counts as pending. The hint is shown if nothing fails. */
+    /**
+     * Removed text that is still in a file or an embedding counts as pending, and so does a model that is loading. The
+     * hint is shown if nothing fails.
+     */
     static SearchStatus read(Accounts accounts, Owner owner, String hint) throws IOException {
         return accounts.getModel().use(owner, (vectors, embedder) -> read(accounts.of(owner), vectors, embedder, hint));
     }
@@ -46,7 +49,7 @@ final class StatusReader {
                             embedder.name(),
                             embedder.languages(),
                             progress.embedded(),
-                            isOn ? Math.max(progress.missing(), hasLeftovers ? 1 : 0) : 0));
+                            isOn ? Math.max(progress.missing(), hasLeftovers || embedder.isLoading() ? 1 : 0) : 0));
         }
     }
 }

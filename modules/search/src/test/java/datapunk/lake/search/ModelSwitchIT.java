@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.search.ModelsApi;
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.bus.store.live.DutyApi;
@@ -21,6 +23,7 @@ import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.testkit.TestModelHub;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.lucene.util.IOUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,6 +153,7 @@ class ModelSwitchIT extends IndexTestCase {
         var store = new ModelStore(lake.data, lake.published);
         new ModelInstaller(store, _ -> {}).download(lake.hub);
         lake.await(owner, status -> status.meaning().embedded() == 1);
+        assertWordsAreSearchedWhileTheModelLoads();
 
         lake.stopSearch();
         store.chooseForNextStart("");
@@ -172,6 +177,29 @@ class ModelSwitchIT extends IndexTestCase {
         assertTrue(list().suggested());
         assertFalse(ask(ModelsApi.USE, "bundled").suggested());
         assertEquals(List.of(), hub.requests);
+    }
+
+    private void assertWordsAreSearchedWhileTheModelLoads() throws Exception {
+        lake.stopSearch();
+        List<Future<SearchResults>> byMeaning;
+        // Loading a model needs this lock.
+        synchronized (Class.forName("datapunk.lake.embedding.NativeRuntime")) {
+            lake.startSearch(true, "");
+            byMeaning = Stream.generate(() -> lake.bus.ask(
+                            SearchApi.SEARCH,
+                            Request.automatic(owner, "blooming plants")
+                                    .mode(Mode.MEANING)
+                                    .build()))
+                    .limit(8)
+                    .toList();
+            SearchResults found = lake.search(Request.automatic(owner, "tulips"));
+            assertEquals(List.of("Garden"), SearchLake.titles(found));
+            assertTrue(found.notice().orElseThrow().contains("still loading"));
+            assertEquals(1, lake.await(owner, _ -> true).meaning().pending());
+        }
+        byMeaning.forEach(search -> assertEquals(List.of("Garden"), SearchLake.titles(search.await())));
+        lake.settle(owner);
+        assertEquals(List.of("Garden"), lake.titles(Request.automatic(owner, "blooming plants")));
     }
 
     private String nameDuty() {

@@ -53,7 +53,7 @@ final class SearchLake implements AutoCloseable {
     final Path data;
 
     private final Vertx vertx = Vertx.vertx();
-    private final Bus bus = Bus.of(vertx);
+    final Bus bus = Bus.of(vertx);
     private final List<LakeModule> modules;
     private final BlockingQueue<Ledger> finished = new LinkedBlockingQueue<>();
     private SearchModule search;

@@ -20,6 +20,9 @@ import org.apache.lucene.util.FixedBitSet;
 
 /** The part of one search that goes by meaning. */
 final class Meaning {
+    static final String LOADING_NOTICE =
+            "The search model is still loading, so only words were searched. Try again in a few seconds.";
+
     private static final Duration LOAD_LIMIT = Duration.ofSeconds(2);
 
     /** The number of texts that a search by meaning alone returns. */

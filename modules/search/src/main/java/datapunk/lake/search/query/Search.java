@@ -189,6 +189,9 @@ public final class Search {
                 && !meaning.knows(words.language(), best)) {
             return byWords;
         }
+        if (isAutomatic && embedder.isLoading() && meaning.state() == State.ON) {
+            return new Plan(Mode.WORDS, byWords.query(), Fusion.NONE, Optional.of(Meaning.LOADING_NOTICE));
+        }
         Optional<Meaning.Nearest> nearest = meaning.nearest(text, original.isEmpty(), words.constraints());
         if (nearest.isEmpty()) {
             boolean isWorthSaying = !isAutomatic || meaning.state() == State.UNAVAILABLE;

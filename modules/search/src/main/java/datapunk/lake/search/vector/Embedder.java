@@ -25,6 +25,7 @@ public final class Embedder implements AutoCloseable {
     private volatile String problem;
     private volatile long failedAt;
     private volatile boolean hasWorked;
+    private volatile boolean wasTried;
     private volatile float floor = Float.NaN;
 
     private Embedder(@Nullable EmbeddingModel model, boolean isEnabled, String problem) {
@@ -95,6 +96,11 @@ public final class Embedder implements AutoCloseable {
         return model != null && model.isPublished();
     }
 
+    /** Whether a call would have to wait for seconds, because the multilingual model is still being loaded. */
+    public boolean isLoading() {
+        return isPublished() && !wasTried;
+    }
+
     /** Whether the model works. Loads it if necessary. */
     public boolean check() {
         return (hasWorked && problem.isEmpty()) || document("").isPresent();
@@ -131,6 +137,8 @@ public final class Embedder implements AutoCloseable {
             failedAt = System.nanoTime();
             problem = logged(e);
             return Optional.empty();
+        } finally {
+            wasTried = true;
         }
     }
 
