@@ -56,6 +56,7 @@ class SearchBenchIT {
         }
         assertEquals(100, result.getInteger("recall_embeddings"));
         assertEquals(1, result.getDouble("paragraphs_own"));
+        assertEquals(1, result.getDouble("paragraphs_last_own"));
         assertEquals(605, result.getInteger("absent_all_texts"));
         assertTrue(result.getDouble("short_query_en_text_en") > 0.3, "meaning finds texts without the query's words");
         for (String field : List.of(

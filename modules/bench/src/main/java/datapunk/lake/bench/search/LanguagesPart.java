@@ -34,6 +34,13 @@ public final class LanguagesPart {
             add(texts + "_embed_wall_s", cost.wall());
         }
 
+        void addScores(String prefix, KnownTexts account, MixedParagraphs.Questions questions)
+                throws IOException, InterruptedException {
+            add(prefix + "_own", account.ndcg(questions.own(), KnownTexts.AUTOMATIC));
+            add(prefix + "_own_words", account.ndcg(questions.own(), "mode=words&parse=false"));
+            add(prefix + "_other", account.ndcg(questions.other(), KnownTexts.AUTOMATIC));
+        }
+
         double get(String field) {
             return Objects.requireNonNull(values.get(field), field);
         }
@@ -112,9 +119,8 @@ public final class LanguagesPart {
             var account = new KnownTexts(contender.lake(), "paragraphs");
             contender.addCost(
                     "paragraphs", account.fill(run, files, paragraphs.texts().size()));
-            contender.add("paragraphs_own", account.ndcg(paragraphs.own(), KnownTexts.AUTOMATIC));
-            contender.add("paragraphs_own_words", account.ndcg(paragraphs.own(), "mode=words&parse=false"));
-            contender.add("paragraphs_other", account.ndcg(paragraphs.other(), KnownTexts.AUTOMATIC));
+            contender.addScores("paragraphs", account, paragraphs.first());
+            contender.addScores("paragraphs_last", account, paragraphs.last());
             contender.add("absent_paragraphs", account.countAddedForAbsent());
         }
     }

@@ -9,16 +9,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The paragraphs of XQuAD, whose articles alternate between English and a second language.
  *
- * @param own the first question on each paragraph, in the paragraph's language
- * @param other the same questions in the other language
+ * @param first the first question on each paragraph
+ * @param last the last one, which more often concerns text beyond what a model reads
  */
-public record MixedParagraphs(List<String> texts, List<String> own, List<String> other) {
-    private record Paragraph(int article, String text, String questionId, String question) {}
+public record MixedParagraphs(List<String> texts, Questions first, Questions last) {
+    /** One question on each paragraph, in the paragraph's own language and in the other one. */
+    public record Questions(List<String> own, List<String> other) {
+        private Questions() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+
+        private void add(Question inOwn, Question inOther) {
+            own.add(inOwn.text());
+            other.add(inOther.text());
+        }
+    }
+
+    private record Question(String id, String text) {}
+
+    private record Paragraph(int article, String text, Question first, Question last) {}
 
     /** Reads a folder with {@code xquad.LANGUAGE.json}. The message of an exception says what is wrong with it. */
     public static MixedParagraphs read(Path folder, String language) throws IOException {
@@ -27,19 +42,23 @@ public record MixedParagraphs(List<String> texts, List<String> own, List<String>
         if (english.isEmpty() || !questionIds(english).equals(questionIds(second))) {
             throw new IOException("the files of both languages need the same questions, and at least one");
         }
-        var mixed = new MixedParagraphs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var mixed = new MixedParagraphs(new ArrayList<>(), new Questions(), new Questions());
         for (int i = 0; i < english.size(); i++) {
             boolean isEnglish = english.get(i).article() % 2 == 0;
             Paragraph stored = (isEnglish ? english : second).get(i);
+            Paragraph translated = (isEnglish ? second : english).get(i);
             mixed.texts.add(stored.text());
-            mixed.own.add(stored.question());
-            mixed.other.add((isEnglish ? second : english).get(i).question());
+            mixed.first.add(stored.first(), translated.first());
+            mixed.last.add(stored.last(), translated.last());
         }
         return mixed;
     }
 
     private static List<String> questionIds(List<Paragraph> paragraphs) {
-        return paragraphs.stream().map(Paragraph::questionId).toList();
+        return paragraphs.stream()
+                .flatMap(paragraph -> Stream.of(paragraph.first(), paragraph.last()))
+                .map(Question::id)
+                .toList();
     }
 
     private static List<Paragraph> readLanguage(Path folder, String language) throws IOException {
@@ -53,18 +72,22 @@ public record MixedParagraphs(List<String> texts, List<String> own, List<String>
             for (int article = 0; article < articles.size(); article++) {
                 for (Object paragraph : field(articles.getValue(article), "paragraphs", JsonArray.class)) {
                     JsonArray questions = field(paragraph, "qas", JsonArray.class);
-                    Object first = questions.isEmpty() ? null : questions.getValue(0);
                     paragraphs.add(new Paragraph(
                             article,
                             field(paragraph, "context", String.class),
-                            field(first, "id", String.class),
-                            field(first, "question", String.class)));
+                            readQuestion(questions, 0),
+                            readQuestion(questions, questions.size() - 1)));
                 }
             }
         } catch (DecodeException e) {
             throw new IOException(name + " is not in the format of XQuAD: " + e.getMessage(), e);
         }
         return paragraphs;
+    }
+
+    private static Question readQuestion(JsonArray questions, int position) {
+        Object question = questions.isEmpty() ? null : questions.getValue(position);
+        return new Question(field(question, "id", String.class), field(question, "question", String.class));
     }
 
     private static <T> T field(@Nullable Object parent, String name, Class<T> type) {

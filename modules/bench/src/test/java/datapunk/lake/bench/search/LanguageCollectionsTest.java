@@ -23,8 +23,10 @@ class LanguageCollectionsTest {
 
         MixedParagraphs mixed = MixedParagraphs.read(folder, "de");
 
-        assertEquals(List.of("Dog?", "Katze?"), mixed.own());
-        assertEquals(List.of("Hund?", "Cat?"), mixed.other());
+        assertEquals(List.of("Dog?", "Katze?"), mixed.first().own());
+        assertEquals(List.of("Hund?", "Cat?"), mixed.first().other());
+        assertEquals(List.of("From a dog", "Ein Kätzchen"), mixed.last().own());
+        assertEquals(List.of("Vom Hund", "A cat"), mixed.last().other());
         assertEquals(
                 List.of("From a dog", "Ein Kätzchen"),
                 Mailbox.read(mixed.write(folder)).stream()

@@ -11,13 +11,14 @@ import java.util.List;
 public final class XquadFiles {
     private XquadFiles() {}
 
-    /** Writes one article for each text, with the question at the same position. */
+    /** Writes one article for each text, with the question at the same position and the text as its last question. */
     public static void write(Path folder, String language, List<String> texts, List<String> questions)
             throws IOException {
         var articles = new JsonArray();
         for (int i = 0; i < texts.size(); i++) {
             JsonObject question = JsonObject.of("id", "q" + i, "question", questions.get(i));
-            JsonObject paragraph = JsonObject.of("context", texts.get(i), "qas", JsonArray.of(question));
+            JsonObject last = JsonObject.of("id", "last" + i, "question", texts.get(i));
+            JsonObject paragraph = JsonObject.of("context", texts.get(i), "qas", JsonArray.of(question, last));
             articles.add(JsonObject.of("paragraphs", JsonArray.of(paragraph)));
         }
         Files.writeString(
