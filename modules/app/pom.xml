@@ -224,6 +224,20 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/commit.sh</argument>
+              </arguments>
+              <outputFile>${project.build.outputDirectory}/META-INF/lake-commit.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>licences</id>
             <phase>process-classes</phase>
             <goals>

@@ -34,7 +34,7 @@
   })
   const metric = (key: string) => health.metrics.get(key)
   const uptime = $derived(metric('lake_uptime_seconds'))
-  const version = $derived(lake.session?.version ?? '')
+  const version = $derived(lake.session?.commit ? s.withCommit(lake.session.version, lake.session.commit) : (lake.session?.version ?? ''))
 
   /** The number that says most about a part. */
   const figures = $derived<Record<string, string>>({

@@ -12,6 +12,7 @@ export const system: typeof import('./en-system').system = {
     loading: 'Status',
     running: (version, time) => `Version ${version}, läuft seit ${time}.`,
     version: (version) => `Version ${version}.`,
+    withCommit: (version, commit) => `${version} (Commit ${commit})`,
     parts: {
       alerts: ['Warnungen', 'Warnungen'], backups: ['Sicherungen', 'Sicherungen'], cache: ['Cache', 'Cache'], cluster: ['Cluster', 'Cluster'], archive: ['Archiv', 'Archiv'], derived: ['Orte und Reisen', 'Orte und Reisen'], ingest: ['Importe', 'Importe'],
       postgres: ['Datenbank', 'Datenbank'], redis: ['Redis', 'Redis'], monitor: ['Überwachung', 'Überwachung'], search: ['Suche', 'Suche'], shards: ['Shards', 'Shards'],

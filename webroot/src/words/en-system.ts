@@ -13,6 +13,7 @@ export const system = {
     loading: 'Status',
     running: (version: string, time: string) => `Version ${version}, running for ${time}.`,
     version: (version: string) => `Version ${version}.`,
+    withCommit: (version: string, commit: string) => `${version} (commit ${commit})`,
     parts: {
       alerts: ['Alerts', 'alerts'], backups: ['Backups', 'backups'], cache: ['Cache', 'cache'], cluster: ['Cluster', 'cluster'], archive: ['Archive', 'archive'], derived: ['Places and trips', 'places and trips'], ingest: ['Imports', 'imports'],
       postgres: ['Database', 'database'], redis: ['Redis', 'Redis'], monitor: ['Monitoring', 'monitoring'], search: ['Search', 'search'], shards: ['Shards', 'shards'],

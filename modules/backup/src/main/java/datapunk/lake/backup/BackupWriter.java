@@ -5,6 +5,7 @@ import datapunk.lake.backup.Manifest.Reason;
 import datapunk.lake.backup.dump.DumpScope;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.program.BuildCommit;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.StoreException;
@@ -137,6 +138,7 @@ public final class BackupWriter {
                     now,
                     reason,
                     lake.version(),
+                    BuildCommit.read(),
                     postgres,
                     lake.folderId(),
                     contents,

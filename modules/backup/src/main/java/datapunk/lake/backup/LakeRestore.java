@@ -288,7 +288,8 @@ public final class LakeRestore {
         unknown.removeAll(Schema.MIGRATIONS);
         if (!unknown.isEmpty()) {
             throw new BackupException("This backup was made by a newer version of the lake ("
-                    + backup.manifest().version() + "). Nothing was changed. Update the lake, then restore it.");
+                    + backup.manifest().describeProgram()
+                    + "). Nothing was changed. Update the lake, then restore it.");
         }
         Optional<Path> damage = backup.damage();
         if (damage.isPresent()) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -19,6 +20,7 @@ import java.util.function.Function;
  * @param made when it was begun
  * @param reason why it was made
  * @param version of the program that made it
+ * @param commit from which that program was built; versions before 0.2.0 did not record it
  * @param postgres major version of the database
  * @param folderId id of the data folder
  * @param contents of the database
@@ -30,6 +32,7 @@ public record Manifest(
         Instant made,
         Reason reason,
         String version,
+        Optional<String> commit,
         int postgres,
         String folderId,
         LakeContents contents,
@@ -76,6 +79,15 @@ public record Manifest(
     /** Size and SHA-256 of a file. */
     record BackupFile(long bytes, String sha256) {}
 
+    /** Names the program that made the backup, as in {@code 0.2.0, commit 16f13d96}. */
+    public String describeProgram() {
+        return describeProgram(version, commit);
+    }
+
+    private static String describeProgram(String version, Optional<String> commit) {
+        return version + commit.map(known -> ", commit " + known).orElse("");
+    }
+
     /** Size of the backup without the originals. */
     public long bytes() {
         return files.values().stream().mapToLong(BackupFile::bytes).sum();
@@ -97,6 +109,7 @@ public record Manifest(
                 .put("made", made.toString())
                 .put("reason", reason.name())
                 .put("version", version)
+                .put("commit", commit.orElse(null))
                 .put("postgres", postgres)
                 .put("folderId", folderId)
                 .put("fixes", contents.fixes())
@@ -140,15 +153,18 @@ public record Manifest(
 
     private static Manifest of(JsonObject json) {
         long format = json.getLong("format", 1L);
+        Optional<String> commit = Optional.ofNullable(json.getString("commit"));
         if (format > FORMAT) {
-            throw new BackupException("This backup was made by a newer version of the lake (" + json.getValue("version")
-                    + "): it has format " + format + ", and this version reads formats up to " + FORMAT
+            throw new BackupException("This backup was made by a newer version of the lake ("
+                    + describeProgram(json.getString("version"), commit) + "): it has format " + format
+                    + ", and this version reads formats up to " + FORMAT
                     + ". Nothing was changed. Update the lake, then restore it.");
         }
         return new Manifest(
                 Instant.parse(json.getString("made")),
                 Reason.valueOf(json.getString("reason")),
                 json.getString("version"),
+                commit,
                 json.getInteger("postgres"),
                 json.getString("folderId"),
                 new LakeContents(

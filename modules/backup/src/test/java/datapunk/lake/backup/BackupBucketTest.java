@@ -56,6 +56,7 @@ class BackupBucketTest {
                 Instant.ofEpochSecond(day),
                 reason,
                 "1.2",
+                Optional.empty(),
                 15,
                 "place",
                 CONTENTS,

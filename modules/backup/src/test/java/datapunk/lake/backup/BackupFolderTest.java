@@ -47,6 +47,7 @@ class BackupFolderTest {
                 Instant.parse("2026-03-01T03:30:00Z").plusSeconds(day * 86_400L),
                 reason,
                 "1.2",
+                Optional.of("16f13d96"),
                 15,
                 "place",
                 new LakeContents(List.of("V001"), List.of(7L), 5, Map.of("block", 3L)),

@@ -7176,7 +7176,7 @@ components:
     Session:
       type: object
       examples:
-        - {"account": {"id": 1, "name": "owner"}, "open": true, "version": "0.1.0"}
+        - {"account": {"id": 1, "name": "owner"}, "open": true, "version": "0.2.0", "commit": "0123abcd"}
       required: [account, open, version]
       properties:
         account:
@@ -7188,6 +7188,7 @@ components:
             displayName: {type: string, description: 'Absent if none is set, or if the database does not respond within a second.'}
         open: {type: boolean, description: Whether requests from the server's own machine need no token.}
         version: {type: string}
+        commit: {type: string, description: 'The Git commit from which the program was built, followed by `-dirty` if the sources had uncommitted changes. Absent if they were not a Git checkout.'}
     Summary:
       type: object
       examples:

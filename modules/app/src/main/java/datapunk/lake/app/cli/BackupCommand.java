@@ -117,7 +117,8 @@ final class BackupCommand implements Callable<Integer> {
                 .put("fixes", manifest.contents().fixes())
                 .put("originals", manifest.originals().size())
                 .put("originalBytes", manifest.originalBytes())
-                .put("version", manifest.version());
+                .put("version", manifest.version())
+                .put("commit", manifest.commit().orElse(null));
     }
 
     private int list(BackupTarget target) throws IOException {
@@ -133,14 +134,15 @@ final class BackupCommand implements Callable<Integer> {
             Manifest manifest = backup.manifest();
             out.say(String.format(
                     Locale.ROOT,
-                    "  %-24s %s  %9s  %,13d points  %s",
+                    "  %-24s %s  %9s  %,13d points  %-16s  version %s",
                     backup.name(),
                     TIME.withZone(ZoneId.systemDefault()).format(manifest.made()),
                     TextFormat.bytes(manifest.bytes()),
                     manifest.contents().fixes(),
                     manifest.reason() == Manifest.Reason.REQUEST
                             ? "manual"
-                            : manifest.reason().words()));
+                            : manifest.reason().words(),
+                    manifest.describeProgram()));
         }
         Map<String, Long> originals = new TreeMap<>();
         backups.forEach(backup -> originals.putAll(backup.manifest().originals()));

@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.model.program.BuildCommit;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
@@ -8,7 +9,12 @@ public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        return new String[] {"Datapunk Lake " + text(), "Java " + Runtime.version()};
+        // Scripts read the first two lines, so the commit comes last.
+        return new String[] {
+            "Datapunk Lake " + text(),
+            "Java " + Runtime.version(),
+            "Commit " + BuildCommit.read().orElse("unknown")
+        };
     }
 
     /** The number only. */

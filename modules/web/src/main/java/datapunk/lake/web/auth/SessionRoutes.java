@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.audit.SignInMethod;
+import datapunk.lake.model.program.BuildCommit;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -34,6 +35,7 @@ public final class SessionRoutes {
     private final Bus bus;
     private final OpenAccess access;
     private final String version;
+    private final Optional<String> commit = BuildCommit.read();
 
     /** Sessions that the store keeps, over this bus. @param access whether the lake needs no token */
     public SessionRoutes(Bus bus, OpenAccess access, String version) {
@@ -67,6 +69,7 @@ public final class SessionRoutes {
                 .put("id", caller.owner().shard())
                 .put("name", caller.account().name());
         var session = JsonObject.of("account", account, "open", access.isOpen(), "version", version);
+        commit.ifPresent(known -> session.put("commit", known));
         // The page must also open while the database is away.
         Responses.reply(
                 ctx,
