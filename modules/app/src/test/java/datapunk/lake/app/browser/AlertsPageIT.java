@@ -7,7 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import datapunk.lake.app.client.AlertClient;
 import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

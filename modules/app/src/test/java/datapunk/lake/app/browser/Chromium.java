@@ -3,7 +3,7 @@ package datapunk.lake.app.browser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestHome;
 import java.io.File;
 import java.io.IOException;

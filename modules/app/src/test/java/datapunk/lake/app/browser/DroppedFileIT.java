@@ -3,7 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

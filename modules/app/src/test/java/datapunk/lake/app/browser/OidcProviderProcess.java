@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

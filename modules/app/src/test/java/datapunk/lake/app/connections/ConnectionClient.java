@@ -2,7 +2,7 @@ package datapunk.lake.app.connections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.Dovecot;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.e2e.MemberLake.Member;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.store.transfer.AccountTables;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -20,6 +20,7 @@ import datapunk.lake.pg.Migrations;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.transfer.AccountReader;
 import datapunk.lake.store.transfer.AccountWriter;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

@@ -9,6 +9,7 @@ import datapunk.lake.app.client.AlertClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

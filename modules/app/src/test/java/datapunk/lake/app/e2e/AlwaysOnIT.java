@@ -9,6 +9,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.SelfSigned;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import datapunk.lake.app.e2e.LakeProgram.ServingLake;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.servers.ServerSearch;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

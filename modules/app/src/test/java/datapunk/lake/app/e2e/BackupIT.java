@@ -8,6 +8,7 @@ import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;

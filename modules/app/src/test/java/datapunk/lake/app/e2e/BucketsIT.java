@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.LakeHttp.Upload;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.SeaweedServer;
 import datapunk.lake.testkit.TestDatabase;

@@ -1,5 +1,6 @@
 package datapunk.lake.app.e2e;
 
+import datapunk.lake.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

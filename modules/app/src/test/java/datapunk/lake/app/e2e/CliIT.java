@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.servers.ProcessLiveness;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonArray;

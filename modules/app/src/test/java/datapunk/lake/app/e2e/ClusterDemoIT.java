@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.cluster.local.Programs;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.app.connections.ConnectionClient;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.TestDatabase;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

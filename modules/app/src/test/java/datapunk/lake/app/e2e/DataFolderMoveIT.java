@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
 import datapunk.lake.testkit.TestServers;

@@ -16,6 +16,7 @@ import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.LakeHttp.Upload;
 import datapunk.lake.sample.PdfWriter;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import datapunk.lake.testkit.TestServers;

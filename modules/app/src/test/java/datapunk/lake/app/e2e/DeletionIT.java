@@ -8,6 +8,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeHttp.Upload;
 import datapunk.lake.app.output.DeletionText;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

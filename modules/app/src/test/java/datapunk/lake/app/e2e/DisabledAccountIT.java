@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.MemberLake.Member;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

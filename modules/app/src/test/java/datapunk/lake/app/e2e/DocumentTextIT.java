@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.sample.PdfWriter;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

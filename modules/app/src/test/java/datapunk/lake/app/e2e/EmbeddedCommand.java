@@ -7,6 +7,7 @@ import datapunk.lake.app.cli.CommandRunner;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.monitor.logs.LogLevels;
+import datapunk.lake.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.schema.AccountTable.Export;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

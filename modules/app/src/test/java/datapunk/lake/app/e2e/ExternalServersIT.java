@@ -9,6 +9,7 @@ import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.bus.cache.RedisUrl;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestHome;

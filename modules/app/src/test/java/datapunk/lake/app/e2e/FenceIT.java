@@ -15,6 +15,7 @@ import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.transfer.AccountTables;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

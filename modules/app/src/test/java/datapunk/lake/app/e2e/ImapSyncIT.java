@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.connections.ConnectionClient;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.MailCorpus;

@@ -14,6 +14,7 @@ import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.client.ItemClient;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

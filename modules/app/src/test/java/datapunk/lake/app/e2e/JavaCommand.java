@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.RunFolder;
 import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimits;

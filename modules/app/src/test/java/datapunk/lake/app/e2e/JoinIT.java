@@ -9,6 +9,7 @@ import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ProcessLiveness;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

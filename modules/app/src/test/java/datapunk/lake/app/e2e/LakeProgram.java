@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.ingest.job.ImportLimits;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

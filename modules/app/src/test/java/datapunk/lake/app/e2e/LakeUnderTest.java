@@ -8,6 +8,7 @@ import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Database;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.output.ListeningText;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

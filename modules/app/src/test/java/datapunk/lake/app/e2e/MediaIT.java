@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.drew.imaging.jpeg.JpegMetadataReader;
 import com.drew.metadata.exif.GpsDirectory;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import datapunk.lake.testkit.TestRawFile;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.embedding.EmbeddingModel;
 import datapunk.lake.embedding.EmbeddingModels;
 import datapunk.lake.embedding.PublishedModel;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestModelHub;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

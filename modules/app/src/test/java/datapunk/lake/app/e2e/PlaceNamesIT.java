@@ -9,6 +9,7 @@ import com.google.protobuf.UnknownFieldSet;
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.SourceFiles;
 import datapunk.lake.monitor.metrics.MetricCatalogue;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -16,6 +16,7 @@ import datapunk.lake.recovery.RecoveryConfig;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -16,6 +16,7 @@ import datapunk.lake.cluster.local.Programs;
 import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.cluster.status.Waiting;
 import datapunk.lake.servers.ServerSearch;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.SeaweedServer;
 import datapunk.lake.testkit.SelfSigned;
 import io.vertx.core.Vertx;

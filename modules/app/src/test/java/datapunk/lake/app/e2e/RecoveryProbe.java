@@ -7,6 +7,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.store.schema.RestoredSchema;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.ReplicatedPostgres;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

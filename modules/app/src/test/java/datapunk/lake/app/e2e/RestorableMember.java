@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.LakeHttp.Upload;
 import datapunk.lake.store.transfer.AccountTables;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;

@@ -8,6 +8,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.app.client.AlertClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShardClient;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.app.client.ShardClient;
 import datapunk.lake.app.e2e.LakeProgram.ServingLake;
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;

@@ -10,6 +10,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.servers.ProcessLiveness;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

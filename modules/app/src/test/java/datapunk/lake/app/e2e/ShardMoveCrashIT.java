@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.ShardProcesses.Sender;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import java.nio.file.Path;
 import java.sql.Connection;

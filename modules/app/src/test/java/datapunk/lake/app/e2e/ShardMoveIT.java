@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.RandomAccessFile;

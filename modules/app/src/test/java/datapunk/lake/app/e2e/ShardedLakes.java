@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import static datapunk.lake.app.e2e.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;

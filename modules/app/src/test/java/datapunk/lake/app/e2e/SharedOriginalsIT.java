@@ -13,6 +13,7 @@ import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.StoredObject;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.ImmichRequests;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;

@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;

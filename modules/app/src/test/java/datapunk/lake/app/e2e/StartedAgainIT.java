@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;

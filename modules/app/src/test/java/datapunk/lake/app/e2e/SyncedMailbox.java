@@ -1,6 +1,7 @@
 package datapunk.lake.app.e2e;
 
 import datapunk.lake.app.connections.ConnectionClient;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;

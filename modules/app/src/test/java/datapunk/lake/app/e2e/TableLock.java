@@ -1,5 +1,6 @@
 package datapunk.lake.app.e2e;
 
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;

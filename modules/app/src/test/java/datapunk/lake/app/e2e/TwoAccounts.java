@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -13,6 +13,7 @@ import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@ package datapunk.lake.app.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

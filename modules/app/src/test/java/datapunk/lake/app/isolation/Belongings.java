@@ -3,8 +3,8 @@ package datapunk.lake.app.isolation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.isolation.Case.Read;
 import datapunk.lake.app.isolation.Case.Scope;
 import datapunk.lake.app.isolation.Case.Write;
+import datapunk.lake.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

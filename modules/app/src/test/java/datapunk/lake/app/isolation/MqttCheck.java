@@ -3,7 +3,7 @@ package datapunk.lake.app.isolation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.Await;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

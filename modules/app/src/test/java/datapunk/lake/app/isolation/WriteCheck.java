@@ -2,9 +2,9 @@ package datapunk.lake.app.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.isolation.Case.Scope;
 import datapunk.lake.app.isolation.Case.Write;
+import datapunk.lake.testkit.Await;
 import java.util.Map;
 import java.util.Set;
 

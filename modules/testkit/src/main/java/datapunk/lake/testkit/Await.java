@@ -1,6 +1,5 @@
-package datapunk.lake.app.e2e;
+package datapunk.lake.testkit;
 
-import datapunk.lake.testkit.TimeLimits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
