@@ -44,6 +44,7 @@
     <module>modules/alerts</module>
     <module>modules/boot</module>
     <module>modules/app</module>
+    <module>modules/acceptance</module>
     <module>modules/bench</module>
   </modules>
 

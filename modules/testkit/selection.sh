@@ -39,7 +39,7 @@ delete_outdated_classes() {
 run_selected() { # run_selected [MAVEN_ARGUMENT…]
   delete_outdated_classes
   touch target/test-started
-  if selected_uses '^package datapunk\.lake\.app\.browser;'; then
+  if selected_uses 'BrowserTestCase|BrowserSession'; then
     sh webroot/build.sh packages
     sh webroot/build.sh build
   fi

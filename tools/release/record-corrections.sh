@@ -4,7 +4,7 @@ set -eu
 [ $# = 1 ] || { echo "usage: tools/release/record-corrections.sh RELEASE_JAR" >&2 && exit 2; }
 here=$(cd "$(dirname -- "$0")" && pwd)
 jar=$1
-out=$here/../../modules/app/src/test/resources/corrected
+out=$here/../../modules/acceptance/src/test/resources/corrected
 # shellcheck source=tools/release/lake.sh
 . "$here/lake.sh"
 

@@ -4,8 +4,8 @@ set -eu
 [ $# = 2 ] || { echo "usage: tools/release/record.sh RELEASE_JAR NAME" >&2 && exit 2; }
 here=$(cd "$(dirname -- "$0")" && pwd)
 jar=$1
-app=$here/../../modules/app
-out=$app/src/test/resources/releases/$2
+tests=$here/../../modules/acceptance
+out=$tests/src/test/resources/releases/$2
 # shellcheck source=tools/release/lake.sh
 . "$here/lake.sh"
 export LAKE_MQTT_PORT=18483
@@ -51,6 +51,6 @@ printf 'token=%s\nkey=%s\nshare=%s\n' "$token" "$key" "$share" >"$out/credential
 lake backup "$out/backup"
 rm -f "$out/backup/lock"
 postgres=$(dirname -- "$(find "$LAKE_DATA/postgres" -name secret)")
-"$java" -cp "$jar:$app/target/test-classes" datapunk.lake.app.release.ProgramInterface "$LAKE_DATA/metrics" \
+"$java" -cp "$jar:$tests/target/test-classes" datapunk.lake.acceptance.e2e.ProgramInterface "$LAKE_DATA/metrics" \
   "jdbc:postgresql://127.0.0.1:$(cat "$postgres/port")/lake?user=lake&password=$(cat "$postgres/secret")" \
   "$(dirname -- "$jar")/../../../config/lake.properties" >"$out/interface.txt"

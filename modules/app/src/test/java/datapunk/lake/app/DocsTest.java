@@ -87,6 +87,7 @@ class DocsTest {
         Pattern page = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
         var folders = new ArrayList<>(List.of(DOCS.resolveSibling("config"), DOCS.resolveSibling("webroot/src")));
         ModulePoms.all().forEach(pom -> folders.add(SourceFiles.MODULES.resolve(pom.name() + "/src/main")));
+        folders.remove(SourceFiles.MODULES.resolve("acceptance/src/main")); // It has only tests.
         Map<String, Path> named = new TreeMap<>();
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {

@@ -1,0 +1,105 @@
+package datapunk.lake.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Direct answers in search, and the lists that other pages take from them. */
+class AnswersPageIT extends BrowserTestCase {
+    private static final String EMAIL = """
+            From %1$s@example.org Mon Apr 01 10:00:00 2019
+            From: Maren %1$s <%1$s@example.org>
+            To: robin@example.org
+            Date: %2$d Apr 2019 10:00:00 +0000
+            Message-ID: <%2$d@example.org>
+            Subject: Honey
+
+            It is ready.
+
+            """;
+    private static final String CONTACT = """
+            BEGIN:VCARD
+            VERSION:3.0
+            FN:Maren %1$s
+            EMAIL:%1$s@example.org
+            END:VCARD
+            """;
+
+    /** Twelve days between two places in Leipzig, and then three days in Prague. */
+    @BeforeAll
+    void fill(@TempDir Path folder) throws IOException {
+        var points = new StringBuilder("time,latitude,longitude\n");
+        for (int i = 0; i < 15 * 72 - 12; i++) {
+            String inLeipzig = i % 72 > 24 && i % 72 < 48 ? "51.32,12.39" : "51.34,12.37";
+            if (i < 12 * 72 - 12 || i >= 12 * 72) {
+                Instant time = Instant.parse("2019-04-01T00:00:00Z").plus(Duration.ofMinutes(20L * i));
+                points.append("%s,%s\n".formatted(time, i < 12 * 72 ? inLeipzig : "50.08,14.43"));
+            }
+        }
+        Files.writeString(folder.resolve("points.csv"), points);
+        Files.writeString(folder.resolve("mail.mbox"), EMAIL.formatted("Holm", 2) + EMAIL.formatted("Voss", 5));
+        Files.writeString(folder.resolve("contacts.vcf"), CONTACT.formatted("Holm") + CONTACT.formatted("Voss"));
+        load(folder);
+    }
+
+    @Test
+    void searchAnswersQuestionsAndOffersCandidates() {
+        BrowserSession session = open(Screen.PHONE).go("#/search");
+        Locator field = session.page.locator("input[type=search]:visible");
+        Locator sentence = session.page.getByTestId("answer-sentence");
+        assertThat(session.byTestId("suggested-questions")).isVisible();
+        field.fill("where was I on 3 April 2019");
+        field.press("Enter");
+        assertThat(sentence).hasText("On 3 April 2019, you were in Leipzig.");
+        assertThat(session.byTestId("results").locator("a").first()).hasAttribute("href", "#/day/2019-04-03");
+        session.checkPage("answer");
+
+        field.fill("last email from Maren");
+        session.byTestId("answer").getByText("Maren Voss").press("Enter");
+        assertThat(sentence).hasText("Your last email from Maren Voss was on 5 April 2019.");
+        field.fill("how many steps in 2019");
+        assertThat(sentence).containsText("There is no data");
+
+        session.page.route("**/api/search?*", route -> {
+            var body = new JsonObject(route.fetch().text());
+            JsonObject question = JsonObject.of("operation", "count", "subject", "countries");
+            body.put("unanswered", JsonObject.of("reason", "late", "interpretation", question))
+                    .remove("answer");
+            route.fulfill(new Route.FulfillOptions().setBody(body.encode()));
+        });
+        field.fill("how many countries");
+        assertThat(sentence).hasText("You visited 2 countries.");
+    }
+
+    @Test
+    void pagesListDaysPerCountryAndTheVisitsOfAPlace() throws IOException {
+        BrowserSession session = open(Screen.DESKTOP).go("#/life");
+        Locator rows = session.page.getByTestId("answer-rows").locator("a");
+        session.page.locator("h1 a").click();
+        assertThat(rows).hasText(new String[] {"Germany 12 days", "Czechia 3 days"});
+        session.checkPage("countries");
+        Download csv = session.page.waitForDownload(
+                () -> session.button("Download CSV").click());
+        assertTrue(Files.readString(csv.path()).contains("Germany,12,day,DE"));
+
+        session.go("#/places/DE.Leipzig").byTestId("place").click();
+        session.button("Show all 13").click();
+        assertThat(rows.nth(10)).isFocused();
+        assertThat(rows.last()).hasAttribute("href", "#/day/2019-04-01");
+        assertThat(session.page.locator(".lead a")).hasAttribute("href", "#/day/2019-04-12");
+        session.page.locator(".years svg").click();
+        session.page.waitForURL("**/day/2019-04-12");
+    }
+}

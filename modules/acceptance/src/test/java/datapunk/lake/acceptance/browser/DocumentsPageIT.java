@@ -1,0 +1,114 @@
+package datapunk.lake.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import datapunk.lake.sample.PdfWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Documents page, and the viewer over search results, emails and chats. */
+class DocumentsPageIT extends BrowserTestCase {
+    private static final String MARKUP = "<img src=beacon onerror=window.ran=1>";
+    private static final byte[] TICKET = PdfWriter.write("Night train", "Your berth is in carriage 12.");
+    private static final String MAIL = """
+            From: Railway <rail@example.org>
+            To: robin@example.org
+            Date: 2 Apr 2019 09:00:00 +0000
+            Subject: Your journey
+            Content-Type: multipart/mixed; boundary=b
+
+            --b
+            Content-Type: text/plain
+
+            Have a good trip.
+            --b
+            Content-Type: application/octet-stream
+            Content-Disposition: attachment; filename=pass.bin
+
+            0000
+            --b
+            Content-Type: application/pdf
+            Content-Disposition: attachment; filename=ticket.pdf
+            Content-Transfer-Encoding: base64
+
+            %s
+            --b--
+            """.formatted(Base64.getMimeEncoder().encodeToString(TICKET));
+
+    @BeforeAll
+    void fill(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("journey.eml"), MAIL);
+        Files.writeString(folder.resolve(MARKUP + ".txt"), "A letter with " + MARKUP);
+        Files.write(folder.resolve("scan.pdf"), PdfWriter.write(""));
+        Path chat = Files.createDirectory(folder.resolve("chat"));
+        Files.writeString(
+                chat.resolve("WhatsApp Chat with Ada.txt"), "13/05/2021, 09:01 - Ada: lease.pdf (file attached)\n");
+        Files.write(chat.resolve("lease.pdf"), PdfWriter.write("The lease of the flat"));
+        load(folder);
+    }
+
+    @Test
+    void aResultOpensItsPageAndLeadsToTheEmail() throws IOException {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            assertThat(session.go("#/search?find=berth").byTestId("found-in")).hasText("ticket.pdf · Page 2");
+            session.byTestId("find").click();
+            assertThat(session.page.getByAltText("Page 2")).hasJSProperty("naturalHeight", 2048);
+            session.checkPage("document-viewer");
+            session.page.keyboard().press("ArrowLeft");
+            session.byTestId("document-viewer").getByText("Text").click();
+            assertThat(session.byTestId("document-page")).hasText("Night train");
+            session.byTestId("document-origin").click();
+            session.byTestId("open-document").click();
+            Download saved = session.page.waitForDownload(() ->
+                    session.byTestId("document-viewer").getByLabel("Download").click());
+            assertEquals("ticket.pdf", saved.suggestedFilename());
+            assertArrayEquals(TICKET, Files.readAllBytes(saved.path()));
+        }
+    }
+
+    @Test
+    void theGridFiltersAndShowsMarkupAsText() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            List<String> requests = new ArrayList<>();
+            session.page.onRequest(request -> requests.add(request.url()));
+            Locator tiles = session.go("#/documents").page.getByTestId("document");
+            assertThat(tiles.locator("img")).hasCount(3);
+            session.checkPage("documents");
+            session.byTestId("documents-type").selectOption("text");
+            assertThat(tiles).hasCount(1);
+            tiles.click();
+            assertThat(session.byTestId("document-viewer").locator("h2")).hasText(MARKUP + ".txt");
+            assertThat(session.byTestId("document-page")).containsText(MARKUP);
+            assertEquals(0, session.number("() => window.ran ?? 0"));
+            assertEquals(
+                    List.of(),
+                    requests.stream().filter(url -> url.contains("beacon")).toList());
+            session.byTestId("hide-item").click();
+            session.awaitText("No documents match");
+            assertEquals("#/documents?type=text", session.hash());
+
+            session.go("#/documents?source=chat").byTestId("document").click();
+            session.byTestId("document-origin").click();
+            session.byTestId("open-document").click();
+            assertThat(session.page.getByAltText("Page 1")).isVisible();
+            session.page.keyboard().press("Escape");
+            session.awaitTrue("() => !location.hash.includes('document=')");
+            assertThat(session.byTestId("open-document")).isFocused();
+
+            session.go("#/documents").awaitText("scan.pdf").click();
+            session.awaitText("Open Settings").click();
+            assertThat(session.byTestId("ocr")).isInViewport();
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package datapunk.lake.acceptance.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.testkit.FreePorts;
+import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TestServers;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The backup of each release opens whole, and all that the release offered is still there; see tools/release. */
+@Tag("integrity")
+class CompatibilityIT {
+    private static final Path INPUT = Path.of("../../tools/release/input");
+
+    @TempDir
+    Path folder;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private String token = "";
+    private URI url;
+
+    static List<Path> releases() throws IOException {
+        return files(Path.of("src/test/resources/releases").toAbsolutePath());
+    }
+
+    private static List<Path> files(Path parent) throws IOException {
+        try (Stream<Path> found = Files.list(parent)) {
+            return found.sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aReleaseIsStillServed(Path release) throws Exception {
+        var recorded = new RecordedRelease(release);
+        token = recorded.readCredential("token");
+        TestDatabase database = TestServers.database();
+        try (var program = new LakeProgram(folder.resolve("data"), database.url())
+                .withVariable("LAKE_REDIS_URL", TestServers.redisUrl())
+                .withVariable("LAKE_MQTT_PORT", String.valueOf(FreePorts.one()))) {
+            var restored =
+                    program.run("restore", copy(release.resolve("backup")).toString());
+            assertEquals(0, restored.code(), restored::toString);
+            try (var lake = program.up()) {
+                url = lake.runningProcess().url();
+                assertEquals(List.of(), changedResponses(release, program));
+                uploadDeletionAndDeviceKeyStillWork(lake, recorded.readCredential("key"));
+                if (recorded.hasExport()) {
+                    RecordedRelease.checkRemovedMessages(
+                            url, lake.runningProcess().key(), folder);
+                    assertEquals(404, recorded.openShareLink(url).statusCode(), "A restore revokes all share links.");
+                }
+                assertEquals(List.of(), OpenApiFacts.breaks(readOpenApi(release), get("/api/openapi.yaml")));
+                try (var connection = database.connect()) {
+                    Set<String> offered =
+                            ProgramInterface.of(get("/metrics"), connection, Path.of("../../config/lake.properties"));
+                    List<String> released = Files.readAllLines(release.resolve("interface.txt"));
+                    assertTrue(released.size() > 500, () -> released.size() + " facts");
+                    assertEquals(
+                            List.of(),
+                            released.stream()
+                                    .filter(fact -> !offered.contains(fact))
+                                    .toList());
+                }
+            }
+        }
+    }
+
+    /** Release 0fbe4160 names two schemas Move. The first, and the references before it, mean the move of an account. */
+    private static String readOpenApi(Path release) throws IOException {
+        String yaml = Files.readString(release.resolve("openapi.yaml"));
+        if (!release.endsWith("0fbe4160")) {
+            return yaml;
+        }
+        List<String> parts = List.of(yaml.split("\n    Move:\n", 2));
+        return parts.getFirst().replace("/schemas/Move'", "/schemas/AccountMove'") + "\n    AccountMove:\n"
+                + parts.getLast();
+    }
+
+    static Stream<RecordedRelease> exportingReleases() throws IOException {
+        return releases().stream().map(RecordedRelease::new).filter(RecordedRelease::hasExport);
+    }
+
+    @ParameterizedTest
+    @MethodSource("exportingReleases")
+    void theExportOfAReleaseIsImportedWhole(RecordedRelease release) throws Exception {
+        try (var lake = LakeUnderTest.fresh(folder.resolve("data"))) {
+            JsonObject report = lake.load(release.export());
+            assertEquals("done", report.getString("status"), report::encodePrettily);
+            assertEquals(0, report.getLong("rejected"), report::encodePrettily);
+            for (Object file : report.getJsonArray("files")) {
+                assertFalse(((JsonObject) file).getBoolean("partial"), file::toString);
+            }
+            Path again = http.send(
+                            lake.request("/api/export").build(), BodyHandlers.ofFile(folder.resolve("again.zip")))
+                    .body();
+            JsonObject released = readExport(release.export());
+            assertEquals(5, released.size(), released.fieldNames()::toString);
+            List<String> changes = new ArrayList<>();
+            compare("export", released, readExport(again), true, changes);
+            assertEquals(List.of(), changes);
+            RecordedRelease.checkRemovedMessages(URI.create(lake.url()), lake.localKey(), folder);
+        }
+    }
+
+    /** The records and edits of an export, by file. An import does not create the user's own devices. */
+    private static JsonObject readExport(Path export) throws IOException {
+        var contents = new JsonObject();
+        try (var zip = FileSystems.newFileSystem(export)) {
+            for (Path file : files(zip.getPath("/"))) {
+                if (file.toString().matches("/(edits|points|measurements|items).*")) {
+                    List<String> lines = Files.readAllLines(file);
+                    contents.put(
+                            file.toString(),
+                            new JsonArray(lines.subList(1, lines.size() - 1).stream()
+                                    .map(JsonObject::new)
+                                    .filter(line -> !line.getBoolean("own", false))
+                                    .toList()));
+                }
+            }
+        }
+        return contents;
+    }
+
+    /** A restore links and locks files of the backup, which must not reach the sources. */
+    private Path copy(Path backup) throws IOException {
+        Path copy = folder.resolve("backup");
+        try (Stream<Path> all = Files.walk(backup)) {
+            for (Path file : all.toList()) {
+                Files.copy(file, copy.resolve(backup.relativize(file).toString()));
+            }
+        }
+        return copy;
+    }
+
+    private List<String> changedResponses(Path release, LakeProgram program) throws IOException, InterruptedException {
+        List<String> changes = new ArrayList<>();
+        for (Path recorded : files(release.resolve("responses"))) {
+            List<String> lines = Files.readAllLines(recorded);
+            String request = lines.getFirst();
+            boolean api = request.startsWith("/");
+            JsonObject now = api
+                    ? new JsonObject(get(request))
+                    : program.run((request + " --json").split(" ", -1)).json();
+            compare(request, new JsonObject(lines.getLast()), now, api, changes);
+        }
+        return changes;
+    }
+
+    /** Fields may be added. With {@code values} everything else must be equal; without, of the same type. */
+    static void compare(String at, Object released, Object now, boolean values, List<String> changes) {
+        if (released instanceof JsonObject fields && now instanceof JsonObject current) {
+            for (String name : fields.fieldNames()) {
+                if (!current.containsKey(name)) {
+                    changes.add(at + "." + name + " is gone");
+                } else {
+                    compare(
+                            at + "." + name,
+                            fields.getValue(name),
+                            current.getValue(name),
+                            values && !name.equals("generation"),
+                            changes);
+                }
+            }
+        } else if (released instanceof JsonArray list && now instanceof JsonArray current) {
+            if (values ? list.size() != current.size() : !list.isEmpty() && current.isEmpty()) {
+                changes.add(at + " had " + list.size() + " elements and has " + current.size());
+            }
+            for (int i = 0; i < Math.min(values ? list.size() : 1, Math.min(list.size(), current.size())); i++) {
+                compare(at + "[" + i + "]", list.getValue(i), current.getValue(i), values, changes);
+            }
+        } else if (values
+                ? !Objects.equals(released, now)
+                : released != null && now != null && !type(released).equals(type(now))) {
+            changes.add(at + " was " + released + " and is " + now);
+        }
+    }
+
+    private static String type(Object value) {
+        return value instanceof Number ? "number" : value.getClass().getSimpleName();
+    }
+
+    private void uploadDeletionAndDeviceKeyStillWork(LakeProgram.ServingLake lake, String deviceKey)
+            throws IOException, InterruptedException {
+        var client = lake.client();
+        long fixes = client.summary().getLong("fixes");
+        JsonObject upload = client.imports().getJsonObject(0);
+        assertEquals(
+                Files.size(INPUT.resolve("run.gpx")),
+                upload.getJsonObject("originals").getLong("bytes"));
+        JsonObject reread = LakeUnderTest.awaitEnd(client, client.reread(upload.getString("id"), false, List.of()));
+        assertEquals("done", reread.getString("status"), reread::encodePrettily);
+
+        Path again = Takeout.file(folder.resolve("again.json"), Files.readString(INPUT.resolve("Records.json")) + "\n");
+        assertEquals(
+                6,
+                LakeUnderTest.awaitEnd(client, client.startImport(List.of(again)))
+                        .getLong("rejected"));
+        assertEquals(fixes, client.summary().getLong("fixes"));
+        assertTrue(get("/api/places").contains("Guest house"));
+
+        send(HttpRequest.newBuilder(url.resolve("/in/" + deviceKey))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(
+                        "{\"_type\":\"location\",\"lat\":35.34,\"lon\":139.56,\"tst\":1571040060}")));
+        assertEquals(fixes + 1, client.summary().getLong("fixes"));
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(url.resolve(path)).header("Authorization", "Bearer " + token));
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        var response = http.send(request.build(), BodyHandlers.ofString());
+        assertEquals(200, response.statusCode(), response::body);
+        return response.body();
+    }
+}

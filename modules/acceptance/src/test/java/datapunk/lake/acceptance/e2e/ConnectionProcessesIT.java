@@ -1,0 +1,122 @@
+package datapunk.lake.acceptance.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import datapunk.lake.acceptance.connections.ConnectionClient;
+import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.BreakingProxy;
+import datapunk.lake.testkit.Dovecot;
+import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TestServers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Connections across kills, processes and restores, in the default heap. */
+@Tag("integrity")
+class ConnectionProcessesIT {
+    @TempDir
+    Path folder;
+
+    private static ConnectionClient open(LakeProgram.ServingLake lake) {
+        return new ConnectionClient(
+                lake.runningProcess().url().toString(), lake.runningProcess().key());
+    }
+
+    @Test
+    void anotherProcessFinishesALargeEmailAfterAKill() throws Exception {
+        TestDatabase database = LakeUnderTest.newDatabase();
+        Path data = folder.resolve("data");
+        try (var server = new Dovecot();
+                var proxy = new BreakingProxy(server.tlsPort());
+                var program = new LakeProgram(data, database.url())) {
+            var box = new SyncedMailbox(server, "killed", database);
+            box.deliver("INBOX", "a");
+            Path large = server.deliver(
+                    box.user(),
+                    "INBOX",
+                    ("Content-Type: application/octet-stream; name=film.bin\r\nContent-Transfer-Encoding: base64\r\n"
+                                    + box.compose("b", "QUJD".repeat(19)))
+                            .getBytes(StandardCharsets.UTF_8),
+                    SyncedMailbox.RECEIVED);
+            Files.write(large, Collections.nCopies(849_999, "QUJD".repeat(19)), StandardOpenOption.APPEND);
+            box.deliver("INBOX", "c");
+            var first = program.up();
+            var stalled = new CompletableFuture<Boolean>();
+            proxy.breakResponsesAfter(3_000_000, () -> {
+                stalled.complete(true);
+                first.process().onExit().join();
+            });
+            String id =
+                    open(first).add(box.describe().put("address", proxy.url().replace("http", "imaps")));
+            Await.until("the first process is in the large email", stalled::isDone);
+            proxy.repair();
+
+            // A later connection shows that the second process has passed over the locked one.
+            ConnectionClient second = open(program.up("--join"));
+            assertEquals("synced", second.awaitResult(second.add(ConnectionClient.describeMailbox(server, "other"))));
+            assertEquals(
+                    2, server.readLog("Login: user=<killed>").size(), "The test and the first sync have signed in");
+            first.killAfter(0);
+            assertEquals("synced", second.sync(id, false));
+            assertEquals("a b c", box.listSubjects());
+            assertEquals(
+                    Integer.toString(850_000 * 57),
+                    database.queryText(
+                            "select attributes #>> '{attachments,0,size}' from item where title = 'killed b'"));
+        }
+    }
+
+    @Test
+    void aRestoredLakeAsksForThePasswordAndContinues() throws Exception {
+        Path data = folder.resolve("data");
+        String backups = folder.resolve("backups").toString();
+        TestDatabase restored = TestServers.database();
+        try (var server = new Dovecot()) {
+            var box = new SyncedMailbox(server, "restored", restored);
+            box.deliver("INBOX", "a");
+            String id;
+            String token;
+            try (var lake = LakeUnderTest.fresh(data);
+                    var program = new LakeProgram(data, lake.database().url())) {
+                token = lake.token();
+                var client = new ConnectionClient(lake.url(), token);
+                id = client.add(box.describe());
+                assertEquals("synced", client.awaitResult(id));
+                assertFalse(lake.database()
+                        .queryText("select c::text || encode(secret, 'escape') from connection c")
+                        .contains(Dovecot.PASSWORD.substring(0, 6)));
+                assertEquals(
+                        "rw-------",
+                        PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve("connections.key"))));
+                assertEquals(0, program.run("backup", backups).code());
+            }
+            Path moved = folder.resolve("moved");
+            try (var program = new LakeProgram(moved, restored.url())) {
+                var result = program.run("restore", backups);
+                assertEquals(0, result.code(), result::err);
+            }
+            try (var lake = LakeUnderTest.over(restored, moved)) {
+                var client = new ConnectionClient(lake.url(), token);
+                assertEquals("secret-needed", client.awaitResult(id));
+                Path key = Files.copy(data.resolve("connections.key"), moved.resolve("connections.key"));
+                assertEquals("synced", client.sync(id, false));
+                Files.delete(key);
+                box.deliver("INBOX", "b");
+                client.send(400, "PUT", "connections/" + id, box.describe().put("password", ""));
+                client.send(200, "PUT", "connections/" + id, box.describe());
+                assertEquals("synced", client.awaitResult(id));
+                assertEquals("a b", box.listSubjects());
+                assertEquals(1, lake.awaitEnd(box.listImports(id).getLast()).getInteger("read"));
+            }
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package datapunk.lake.acceptance.e2e;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.app.client.EditClient;
+import datapunk.lake.sample.PdfWriter;
+import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.OtherPrograms;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The text of documents and attachments, from the import to search and deletion.  */
+@Tag("integrity")
+final class DocumentTextIT {
+    private static final byte[] INVOICE = PdfWriter.write(
+            LocalDate.of(2019, 2, 3),
+            "Invoice for a piano",
+            "Piano tuning, number RE-2019-0417\nPassword:\tq7Zk29xWp4");
+
+    private static LakeUnderTest lake;
+    private static LakeHttp http;
+    private static MediaLake media;
+
+    @TempDir
+    Path folder;
+
+    private String importId;
+
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        lake = LakeUnderTest.fresh(data);
+        http = new LakeHttp(lake);
+        media = new MediaLake(lake);
+    }
+
+    @AfterAll
+    static void stop() {
+        lake.close();
+    }
+
+    @AfterEach
+    void undoLeavesNoText() {
+        lake.client.undo(importId);
+        assertEquals(0, media.count("document_text"));
+        lake.database().execute("delete from ocr_setting");
+    }
+
+    private void load(Path... files) {
+        importId = lake.load(files).getString("id");
+    }
+
+    /** Returns the end of an email's header, and a body with a picture and then a PDF. */
+    static String attach(String text, byte[] pdf) {
+        return """
+    Content-Type: multipart/mixed; boundary=b
+
+    --b
+
+    %s
+    --b
+    Content-Type: image/gif; name=logo.gif
+
+    GIF89a
+    --b
+    Content-Type: application/octet-stream; name=bill.pdf
+    Content-Transfer-Encoding: base64
+
+    %s
+    --b--
+    """.formatted(text, Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(pdf));
+    }
+
+    private Path write(String name, byte[] bytes) throws IOException {
+        return Files.write(folder.resolve(name), bytes);
+    }
+
+    private Path writeMailbox(byte[] pdf) throws IOException {
+        return write(
+                "mail.mbox",
+                ("From a@example.org Thu Dec 31 23:30:00 2020\nFrom: a@example.org\nSubject: Your bill\n"
+                                + "Date: Thu, 31 Dec 2020 23:30:00 +0000\nMessage-ID: <" + folder.getFileName()
+                                + "@example.org>\n"
+                                + attach("About your piano.", pdf))
+                        .getBytes(UTF_8));
+    }
+
+    private static List<JsonObject> search(String words) {
+        return EditClient.objects(http.json("/api/search?mode=words&q=" + words).getJsonArray("results"))
+                .toList();
+    }
+
+    private static List<JsonObject> list(String query) {
+        return EditClient.objects(http.json("/api/documents?" + query).getJsonArray("documents"))
+                .toList();
+    }
+
+    private static List<String> pick(List<JsonObject> objects, String field) {
+        return objects.stream().map(one -> one.getString(field)).toList();
+    }
+
+    private static void change(String action, String id) {
+        assertEquals(
+                200,
+                http.post("/api/items/" + action, JsonObject.of("ids", List.of(id)))
+                        .statusCode());
+    }
+
+    private static String readStoredText() {
+        return lake.database().queryText("select coalesce(string_agg(text, ''), '') from document_text");
+    }
+
+    private static GeofenceAccount createKey(String kind) {
+        var created = http.post("/api/keys", JsonObject.of("name", kind, "kinds", List.of(kind)));
+        return new GeofenceAccount(lake, 0, MemberLake.json(201, created).getString("key"));
+    }
+
+    @Test
+    void oneFileFromThreeSourcesIsListedOnceAndEachKeyFindsItsOwn() throws Exception {
+        byte[] chat = "[23/05/2022, 11:10:00] Ada: \u200e<attached: 00000001-sent.pdf>\n".getBytes(UTF_8);
+        load(
+                write("own.tgz", MediaLake.tgz(Map.of("own.pdf", INVOICE))),
+                writeMailbox(INVOICE),
+                write(
+                        "WhatsApp Chat - Ada.zip",
+                        MediaLake.zip(ZipEntry.DEFLATED, Map.of("_chat.txt", chat, "00000001-sent.pdf", INVOICE))));
+
+        assertEquals(List.of("bill.pdf"), pick(list(""), "name"));
+        assertEquals(
+                JsonObject.of("2019", 1, "2021", 1, "2022", 1),
+                http.json("/api/documents?zone=Europe/Berlin").getJsonObject("years"));
+        assertEquals(
+                "Ada", list("source=chat").getFirst().getJsonObject("message").getString("sender"));
+        for (var source : Map.of("documents", "own.pdf", "mail", "bill.pdf", "chats", "00000001-sent.pdf")
+                .entrySet()) {
+            GeofenceAccount key = createKey(source.getKey());
+            JsonArray hits = key.get("/api/search?mode=words&q=piano+tuning").getJsonArray("results");
+            assertEquals(1, hits.size(), hits::encode);
+            JsonObject hit = hits.getJsonObject(0);
+            JsonObject document = hit.getJsonObject("document");
+            assertEquals(
+                    List.of(source.getValue(), 2), List.of(document.getString("name"), document.getInteger("page")));
+            assertEquals("Piano tuning, number RE-2019-0417 Password: •••", hit.getString("snippet"));
+            String call =
+                    "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'get_record','arguments':{'id':'"
+                            + hit.getString("id") + "'}}}";
+            assertTrue(key.send("POST", "/mcp", call).body().contains("[Page 2]\\nPiano tuning"));
+            String url = "/api/documents/" + document.getString("id");
+            assertEquals(2, http.json(url).getJsonArray("copies").size());
+            assertArrayEquals(INVOICE, media.bytes(url + "/original"));
+            assertEquals(
+                    400,
+                    ImageIO.read(new ByteArrayInputStream(media.bytes(url + "/pages/1?size=256")))
+                            .getHeight());
+        }
+        assertFalse(readStoredText().contains("q7Zk"));
+        assertEquals(2, search("piano+in+2019&parse=true").size(), "the files have this date, but not the email");
+    }
+
+    @Test
+    void theTextIsHiddenAndDeletedWithItsEmailAlsoIfTheUploadWasNotKept() throws Exception {
+        JsonObject request =
+                http.transfer(new LakeHttp.Upload(writeMailbox(INVOICE))).put("keep", false);
+        importId = new JsonObject(http.post("/api/imports", request).body()).getString("id");
+        lake.awaitEnd(importId);
+        lake.settle();
+        String id = search("tuning").getFirst().getString("id");
+
+        change("hide", id);
+        assertEquals(List.of(List.of(), List.of()), List.of(search("tuning"), list("")));
+        assertEquals(404, http.send(lake.request("/api/documents/" + id + ".2")).statusCode());
+        change("restore", id);
+        lake.settle();
+        assertEquals(List.of(id), pick(search("tuning"), "id"));
+
+        change("hide", id);
+        change("delete", id);
+        assertEquals("", readStoredText());
+    }
+
+    @Test
+    void badFilesSayWhyAndANumberFindsItsInvoiceFirst() throws Exception {
+        String lock = "/Encrypt<</Filter/Standard/V 1/R 2/P -1/O(%1$s)/U(%1$s)>>/Root".formatted("x".repeat(32));
+        byte[] encrypted =
+                new String(INVOICE, ISO_8859_1).replace("/Root", lock).getBytes(ISO_8859_1);
+        Path huge = write("too-large.pdf", INVOICE);
+        try (var file = new RandomAccessFile(huge.toFile(), "rw")) {
+            file.setLength(257 << 20);
+        }
+        load(
+                write("encrypted.pdf", encrypted),
+                write("damaged.pdf", Arrays.copyOf(INVOICE, 90)),
+                huge,
+                write("needs-ocr.pdf", PdfWriter.write("")),
+                write("ready.pdf", INVOICE),
+                write("ready.txt", "Re: 0417 and 2019".getBytes(UTF_8)));
+
+        List<JsonObject> all = list("");
+        assertEquals(6, all.size());
+        all.forEach(one -> assertTrue(one.getString("name").startsWith(one.getString("state")), one::encode));
+        assertEquals(
+                all.subList(4, 6),
+                list("after=" + http.json("/api/documents?limit=4").getString("next")));
+        assertEquals(List.of("ready.pdf", "ready.txt"), pick(search("RE-2019-0417"), "title"));
+
+        lake.database().execute("update document_text set masking = 0, text = 'Password: q7Zk29xWp4' where pages = 2");
+        http.post("/api/media/scan", JsonObject.of());
+        Await.until(
+                "the text is masked by the current rules",
+                () -> readStoredText().equals("Password: •••"));
+    }
+
+    @Test
+    void recognitionReadsATurnedScanAndAScreenshotOnceItIsOn() throws Exception {
+        write(
+                "page.pdf",
+                PdfWriter.write("The ferry to Helgoland leaves from the northern pier\n".repeat(3)
+                        + "Password:\tsunshine4711"));
+        OtherPrograms.run(folder, "pdftoppm -r 150 -H 400 -singlefile -jpeg page.pdf Screenshot_20210304".split(" "));
+        Path screenshot = folder.resolve("Screenshot_20210304.jpg");
+        String scan = """
+    %%PDF-1.4
+    1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+    2 0 obj <</Type/Pages/Count 1/Kids[3 0 R]>> endobj
+    3 0 obj <</Type/Page/Rotate 90/MediaBox[0 0 1800 400]/Contents 4 0 R
+                /Resources<</Font<</F<</Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
+    4 0 obj <</Length 0>> stream
+    BT /F 9 Tf 3 Tr 9 9 Td (Stamped) Tj ET
+                1240 0 0 400 0 0 cm BI /W 1240 /H 400 /BPC 8 /CS/RGB /F[/AHx/DCT] ID %s> EI
+    endstream endobj
+    trailer <</Root 1 0 R>>
+    """.formatted(HexFormat.of().formatHex(Files.readAllBytes(screenshot)));
+        load(writeMailbox(scan.getBytes(UTF_8)), screenshot);
+        assertEquals("Stamped", readStoredText());
+        assertEquals(2, readProgress().getLong("pagesLeft"));
+        assertEquals(
+                0,
+                http.json("/api/documents/status?pages=false")
+                        .getJsonObject("ocr")
+                        .getLong("pagesLeft"));
+
+        assertTrue(enableRecognition("../eng").contains("language-unknown"));
+        enableRecognition("eng");
+        Await.until("both are read", () -> readProgress().getLong("pagesDone") == 2);
+        lake.settle();
+        assertEquals(Set.of("message", "media"), Set.copyOf(pick(search("helgoland"), "kind")));
+        assertEquals(2, readStoredText().split("Password: •••", -1).length - 1, readStoredText());
+        assertEquals(1, search("stamped").size());
+        assertEquals(0, readProgress().getLong("secondsLeft"));
+    }
+
+    private static JsonObject readProgress() {
+        return http.json("/api/documents/status").getJsonObject("ocr");
+    }
+
+    private static String enableRecognition(String language) {
+        String body =
+                JsonObject.of("enabled", true, "languages", List.of(language)).encode();
+        return http.send(lake.request("/api/documents/ocr")
+                        .header("Content-Type", "application/json")
+                        .PUT(HttpRequest.BodyPublishers.ofString(body)))
+                .body();
+    }
+}

@@ -1,0 +1,66 @@
+package datapunk.lake.acceptance.e2e;
+
+import static datapunk.lake.acceptance.e2e.RecoveryProbe.refused;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Point-in-time recovery of the managed PostgreSQL. {@link RecoveryCasesIT} has the slow cases. */
+@Tag("integrity")
+class RecoveryIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void everythingAcknowledgedBeforeTheTimeIsRecoveredAndNothingAfterIt() throws Exception {
+        try (var lake = new ArchivingLake(folder.resolve("Zoë's \"lake\" 100%f"), folder.resolve("it's $HOME %p"))) {
+            RecoveryProbe before = lake.up();
+            String key = before.device("Phone");
+            String tulips = before.email(folder, "tulips");
+            before.awaitRecoverable();
+            IntStream.range(0, 20).forEach(number -> before.send(key, number));
+            Instant time = Instant.now();
+            IntStream.range(20, 40).forEach(number -> before.send(key, number));
+            before.email(folder, "roses");
+            try (var client = before.client()) {
+                client.undo(tulips);
+            }
+            assertEquals(numbers(40), before.points());
+            assertEquals(40, points(before));
+            assertEquals(List.of("roses"), before.emails());
+            lake.stop();
+
+            refused(lake.tryRestore("2001-02-03T04:05Z"), "before the oldest base backup", " to now");
+            JsonObject result = lake.restore(time);
+            assertEquals(time.truncatedTo(ChronoUnit.MICROS), Instant.parse(result.getString("target")));
+            assertTrue(Instant.parse(result.getString("lastCommit")).isBefore(time));
+            assertTrue(Files.exists(Path.of(result.getString("aside"), "data", "PG_VERSION")));
+
+            RecoveryProbe after = lake.up();
+            assertEquals(numbers(20), after.points());
+            assertEquals(20, points(after));
+            assertEquals(List.of("tulips"), after.emails());
+            after.send(key, 20);
+            assertEquals(numbers(21), after.points());
+        }
+    }
+
+    private static List<Integer> numbers(int count) {
+        return IntStream.range(0, count).boxed().toList();
+    }
+
+    /** From the summary, which is cached. */
+    private static long points(RecoveryProbe lake) {
+        return new JsonObject(lake.get("/api/summary")).getLong("fixes");
+    }
+}

@@ -1,0 +1,5 @@
+/** Proves for every operation of the API, and for events, MQTT and MCP, that accounts are isolated from each other. */
+@NullMarked
+package datapunk.lake.acceptance.isolation;
+
+import org.jspecify.annotations.NullMarked;

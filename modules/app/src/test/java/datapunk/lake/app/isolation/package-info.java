@@ -1,5 +1,0 @@
-/** Proves for every operation of the API, and for events, MQTT and MCP, that accounts are isolated from each other. */
-@NullMarked
-package datapunk.lake.app.isolation;
-
-import org.jspecify.annotations.NullMarked;
