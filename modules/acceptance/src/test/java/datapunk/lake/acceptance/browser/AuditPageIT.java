@@ -3,6 +3,9 @@ package datapunk.lake.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import org.junit.jupiter.api.Test;
 
 /** The audit log, and the expiry of API keys. */

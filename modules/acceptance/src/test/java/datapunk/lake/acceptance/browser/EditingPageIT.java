@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
-import datapunk.lake.acceptance.e2e.DayToEdit;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.DayToEdit;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.EditClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,10 @@ package datapunk.lake.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.acceptance.e2e.FakeImmich;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.FakeImmich;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.ImmichRequests;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

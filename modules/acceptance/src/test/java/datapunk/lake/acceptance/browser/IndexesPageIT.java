@@ -2,6 +2,9 @@ package datapunk.lake.acceptance.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

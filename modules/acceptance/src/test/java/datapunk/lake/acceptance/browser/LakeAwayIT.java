@@ -2,6 +2,9 @@ package datapunk.lake.acceptance.browser;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import org.junit.jupiter.api.Test;
 
 /** What the page does while the lake is away. */

@@ -2,6 +2,7 @@ package datapunk.lake.acceptance.browser;
 
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.options.MouseButton;
+import datapunk.lake.acceptance.support.BrowserSession;
 import java.util.List;
 
 /** The mouse on a WebGL map, aimed by longitude and latitude. */

@@ -8,8 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.RequestOptions;
-import datapunk.lake.acceptance.e2e.LakeUnderTest;
-import datapunk.lake.acceptance.e2e.ShardedLakes;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Chromium;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.Screen;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonObject;
@@ -43,7 +47,7 @@ class OidcPageIT extends BrowserTestCase {
 
     @BeforeAll
     @Override
-    void startLake(@TempDir Path data) {
+    protected void startLake(@TempDir Path data) {
         Chromium.shared(); // Skips the class if there is no browser.
         int port = FreePorts.one();
         otherPort = FreePorts.one();
@@ -55,7 +59,7 @@ class OidcPageIT extends BrowserTestCase {
 
     @AfterAll
     @Override
-    void stopLake() {
+    protected void stopLake() {
         if (provider != null) {
             provider.close();
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.Chromium;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import java.io.BufferedReader;

@@ -3,6 +3,9 @@ package datapunk.lake.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import datapunk.lake.acceptance.e2e.TableLock;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,8 @@
 package datapunk.lake.acceptance.browser;
 
-import datapunk.lake.acceptance.e2e.ShardedLakes;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Chromium;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,7 +14,7 @@ abstract class ShardedBrowserTestCase extends BrowserTestCase {
 
     @BeforeAll
     @Override
-    void startLake(@TempDir Path data) {
+    protected void startLake(@TempDir Path data) {
         Chromium.shared(); // Skips the class if there is no browser.
         lakes = new ShardedLakes(data, "eu");
         lake = lakes.coordinator();
@@ -20,7 +22,7 @@ abstract class ShardedBrowserTestCase extends BrowserTestCase {
 
     @AfterAll
     @Override
-    void stopLake() {
+    protected void stopLake() {
         if (lakes != null) {
             lakes.close();
         }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.acceptance.e2e.LakeUnderTest;
-import datapunk.lake.acceptance.e2e.MemberLake;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.testkit.Await;
 import java.util.ArrayList;

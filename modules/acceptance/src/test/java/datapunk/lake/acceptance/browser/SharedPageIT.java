@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Request;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.PhotoLibrary;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShareClient;
 import io.vertx.core.json.JsonObject;

@@ -3,6 +3,9 @@ package datapunk.lake.acceptance.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.model.program.CommandName;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

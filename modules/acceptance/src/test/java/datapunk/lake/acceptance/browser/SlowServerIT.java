@@ -3,6 +3,9 @@ package datapunk.lake.acceptance.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Route;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
+import datapunk.lake.acceptance.support.BrowserSession;
+import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.Screen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,8 @@ package datapunk.lake.acceptance.connections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
-import datapunk.lake.acceptance.e2e.LakeUnderTest;
+import datapunk.lake.acceptance.support.ConnectionClient;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Radicale;
 import io.vertx.core.json.JsonObject;

@@ -1,15 +1,23 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.RestorableMember.awaitHits;
-import static datapunk.lake.acceptance.e2e.RestorableMember.checksums;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.RestorableMember.awaitHits;
+import static datapunk.lake.acceptance.support.RestorableMember.checksums;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeHttp.Upload;
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.AuditEntries;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeHttp.Upload;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.RestorableMember;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.account.StoreTarget;
 import datapunk.lake.model.Owner;

@@ -3,6 +3,7 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.MapLink;
 import datapunk.lake.app.config.LakeConfig;

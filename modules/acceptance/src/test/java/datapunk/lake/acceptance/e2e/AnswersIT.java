@@ -1,10 +1,13 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.Takeout;
+import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.testkit.Await;

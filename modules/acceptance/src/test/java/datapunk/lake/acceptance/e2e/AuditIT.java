@@ -1,13 +1,18 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.code;
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.MemberLake.problem;
+import static datapunk.lake.acceptance.support.MemberLake.code;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.MemberLake.Member;
+import datapunk.lake.acceptance.support.AuditEntries;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.MemberLake.Member;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;

@@ -4,7 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.ChangingFolder;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.ShareLink;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.model.hash.Sha256;
@@ -162,7 +170,7 @@ class BackupIT {
         try (var program = new LakeProgram(data(), second.url())) {
             done(program.run("restore", name));
             assertEquals(before, DatabaseContent.of(second));
-            FenceIT.assertEveryTableIsGuarded(second);
+            DatabaseContent.assertEveryTableIsGuarded(second);
             assertNotEquals(
                     first.queryText("select id from lake"),
                     second.queryText("select id from lake"),

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.SampleYear;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.testkit.Await;

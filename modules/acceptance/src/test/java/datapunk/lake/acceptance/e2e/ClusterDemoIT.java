@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.JavaCommand;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.cluster.local.Programs;
 import datapunk.lake.testkit.Await;

@@ -1,5 +1,6 @@
 package datapunk.lake.acceptance.e2e;
 
+import datapunk.lake.acceptance.support.Takeout;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

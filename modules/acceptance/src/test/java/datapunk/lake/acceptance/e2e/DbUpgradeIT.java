@@ -1,15 +1,19 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.RecoveryProbe.refused;
-import static datapunk.lake.acceptance.e2e.RecoveryProbe.succeeded;
+import static datapunk.lake.acceptance.support.RecoveryProbe.refused;
+import static datapunk.lake.acceptance.support.RecoveryProbe.succeeded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import datapunk.lake.acceptance.connections.ConnectionClient;
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.ArchivingLake;
+import datapunk.lake.acceptance.support.ConnectionClient;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.RecoveryProbe;
 import datapunk.lake.pg.Database;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ProcessLiveness;

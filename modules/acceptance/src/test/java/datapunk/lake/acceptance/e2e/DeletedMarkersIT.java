@@ -1,11 +1,16 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeHttp.Upload;
+import datapunk.lake.acceptance.support.EmailAttachments;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeHttp.Upload;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
@@ -59,7 +64,7 @@ class DeletedMarkersIT {
             Subject: Diagnosis krellsubject
             Date: Sat, 6 May 2023 15:00:00 +0000
             Message-ID: <1@example.org>
-            """ + DocumentTextIT.attach("The result is zorbbody.", PdfWriter.write("plimattachment"));
+            """ + EmailAttachments.attach("The result is zorbbody.", PdfWriter.write("plimattachment"));
     private static final String CALENDAR = """
             BEGIN:VCALENDAR
             BEGIN:VEVENT

@@ -1,14 +1,16 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.code;
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.MemberLake.problem;
+import static datapunk.lake.acceptance.support.MemberLake.code;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.MemberLake.Member;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.MemberLake.Member;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;

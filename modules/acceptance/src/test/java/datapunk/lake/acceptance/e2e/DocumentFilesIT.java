@@ -1,12 +1,15 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MediaLake.tgz;
-import static datapunk.lake.acceptance.e2e.MediaLake.zip;
+import static datapunk.lake.acceptance.support.MediaLake.tgz;
+import static datapunk.lake.acceptance.support.MediaLake.zip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.zip.ZipEntry.DEFLATED;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.Await;

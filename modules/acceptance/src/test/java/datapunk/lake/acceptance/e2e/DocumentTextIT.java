@@ -1,5 +1,6 @@
 package datapunk.lake.acceptance.e2e;
 
+import static datapunk.lake.acceptance.support.EmailAttachments.attach;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -7,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.Await;
@@ -21,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -73,27 +78,6 @@ final class DocumentTextIT {
 
     private void load(Path... files) {
         importId = lake.load(files).getString("id");
-    }
-
-    /** Returns the end of an email's header, and a body with a picture and then a PDF. */
-    static String attach(String text, byte[] pdf) {
-        return """
-    Content-Type: multipart/mixed; boundary=b
-
-    --b
-
-    %s
-    --b
-    Content-Type: image/gif; name=logo.gif
-
-    GIF89a
-    --b
-    Content-Type: application/octet-stream; name=bill.pdf
-    Content-Transfer-Encoding: base64
-
-    %s
-    --b--
-    """.formatted(text, Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(pdf));
     }
 
     private Path write(String name, byte[] bytes) throws IOException {

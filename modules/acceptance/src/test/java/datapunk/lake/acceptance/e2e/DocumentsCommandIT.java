@@ -1,10 +1,10 @@
 package datapunk.lake.acceptance.e2e;
 
+import static datapunk.lake.acceptance.support.LakeProgram.assertPrints;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.sample.PdfWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,10 +42,5 @@ class DocumentsCommandIT {
             assertArrayEquals(new String[] {"_invoice.pdf"}, target.toFile().list());
             assertArrayEquals(INVOICE, Files.readAllBytes(target.resolve("_invoice.pdf")));
         }
-    }
-
-    static void assertPrints(int code, String text, CommandResult result) {
-        assertEquals(code, result.code(), result::toString);
-        assertTrue((code == 0 ? result.out() : result.err()).contains(text), result::toString);
     }
 }

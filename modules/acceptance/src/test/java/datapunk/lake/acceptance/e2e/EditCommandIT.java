@@ -1,9 +1,12 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.DayToEdit.DATE;
+import static datapunk.lake.acceptance.support.DayToEdit.DATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.DayToEdit;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

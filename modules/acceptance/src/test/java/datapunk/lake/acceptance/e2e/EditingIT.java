@@ -1,13 +1,16 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.DayToEdit.DATE;
-import static datapunk.lake.acceptance.e2e.DayToEdit.at;
+import static datapunk.lake.acceptance.support.DayToEdit.DATE;
+import static datapunk.lake.acceptance.support.DayToEdit.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeHttp.Upload;
+import datapunk.lake.acceptance.support.DayToEdit;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeHttp.Upload;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;

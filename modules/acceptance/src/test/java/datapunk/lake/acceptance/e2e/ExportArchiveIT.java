@@ -6,6 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.ExportedZip;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.store.schema.AccountTable;

@@ -7,6 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import datapunk.lake.acceptance.support.EmbeddedCommand;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.client.ExportClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.testkit.Await;

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.bus.cache.RedisUrl;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.Shell;

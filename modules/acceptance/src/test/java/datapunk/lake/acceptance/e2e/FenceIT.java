@@ -1,20 +1,26 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.MemberLake.problem;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.MemberLake.Member;
+import datapunk.lake.acceptance.support.CommitGate;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.MemberLake.Member;
+import datapunk.lake.acceptance.support.SmallChunks;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.schema.Schema;
-import datapunk.lake.store.transfer.AccountTables;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
@@ -37,12 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SmallChunks.class)
 @Tag("integrity")
 class FenceIT {
-    private static final String GUARDED = """
-            select string_agg(name, ' ' order by name collate "C") from (
-                select tgrelid::regclass::text as name from pg_trigger
-                where tgname in ('fence_write', 'fence_delete') and tgenabled = 'O' and tgparentid = 0
-                group by 1 having count(*) = 2) guarded
-            """;
     private static final String WRITERS = """
             select count(*) from pg_locks join pg_database d on d.oid = database
             where datname = current_database() and locktype = 'advisory' and objsubid = 1
@@ -53,18 +53,6 @@ class FenceIT {
     Path folder;
 
     private final TestDatabase database = LakeUnderTest.newDatabase();
-
-    /** Fails unless each table with a {@code shard_key} has the triggers. */
-    static void assertEveryTableIsGuarded(TestDatabase database) {
-        try (Connection connection = database.connect()) {
-            assertEquals(
-                    AccountTables.list(connection).stream().sorted().toList(),
-                    List.of(database.queryText(GUARDED).split(" ")),
-                    "A migration that adds a table with a shard_key ends with: select fence_tables();");
-        } catch (SQLException e) {
-            throw new AssertionError(e);
-        }
-    }
 
     private void addTwoAccounts() {
         Schema.prepare(Database.at(database.url()));
@@ -95,7 +83,7 @@ class FenceIT {
     @Test
     void everyTableIsGuardedAndOnlyMigrationsAreExempt() throws SQLException {
         addTwoAccounts();
-        assertEveryTableIsGuarded(database);
+        DatabaseContent.assertEveryTableIsGuarded(database);
         setAccount("fence = 'leaving'");
         try (Connection connection = database.connect()) {
             connection.setAutoCommit(false);

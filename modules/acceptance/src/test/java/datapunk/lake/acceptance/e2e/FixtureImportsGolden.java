@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import datapunk.lake.acceptance.support.Balance;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.testkit.Fixture;
 import datapunk.lake.testkit.Fixtures;
 import io.vertx.core.json.JsonObject;

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.DayToEdit;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;

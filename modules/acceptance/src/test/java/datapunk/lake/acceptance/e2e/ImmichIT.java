@@ -1,6 +1,6 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.drew.imaging.jpeg.JpegMetadataReader;
 import com.drew.metadata.exif.GpsDirectory;
 import com.sun.net.httpserver.HttpHandler;
+import datapunk.lake.acceptance.support.FakeImmich;
+import datapunk.lake.acceptance.support.ImmichFixture;
 import datapunk.lake.app.client.ItemClient;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;

@@ -1,7 +1,7 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.FakeImmich.replying;
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.FakeImmich.replying;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
+import datapunk.lake.acceptance.support.FakeImmich;
+import datapunk.lake.acceptance.support.FakeImmichSearch;
+import datapunk.lake.acceptance.support.ImmichFixture;
 import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.client.ItemClient;
 import datapunk.lake.pg.Sql;

@@ -3,6 +3,10 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.Takeout;
+import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.Takeout;
+import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;

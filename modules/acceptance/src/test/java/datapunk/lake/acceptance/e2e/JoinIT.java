@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.CommitGate;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.SmallChunks;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;

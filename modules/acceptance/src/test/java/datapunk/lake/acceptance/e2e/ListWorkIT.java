@@ -3,6 +3,8 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.mail.MailModule;
 import datapunk.lake.mail.chat.Chats;
 import datapunk.lake.media.catalogue.Catalogue;

@@ -1,11 +1,14 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;

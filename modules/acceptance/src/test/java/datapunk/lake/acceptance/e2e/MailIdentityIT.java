@@ -1,12 +1,15 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MediaLake.mailbox;
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.MediaLake.mailbox;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;

@@ -1,12 +1,14 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.TwoAccounts.column;
+import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.HealthExports;
+import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.output.ListeningText;
 import datapunk.lake.testkit.Await;

@@ -1,9 +1,9 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MediaLake.mail;
-import static datapunk.lake.acceptance.e2e.MediaLake.mailbox;
-import static datapunk.lake.acceptance.e2e.MediaLake.tgz;
-import static datapunk.lake.acceptance.e2e.MediaLake.zip;
+import static datapunk.lake.acceptance.support.MediaLake.mail;
+import static datapunk.lake.acceptance.support.MediaLake.mailbox;
+import static datapunk.lake.acceptance.support.MediaLake.tgz;
+import static datapunk.lake.acceptance.support.MediaLake.zip;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.drew.imaging.jpeg.JpegMetadataReader;
 import com.drew.metadata.exif.GpsDirectory;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;

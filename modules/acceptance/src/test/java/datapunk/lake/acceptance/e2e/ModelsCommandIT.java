@@ -1,10 +1,12 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.DocumentsCommandIT.assertPrints;
+import static datapunk.lake.acceptance.support.LakeProgram.assertPrints;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.embedding.EmbeddingModel;
 import datapunk.lake.embedding.EmbeddingModels;
 import datapunk.lake.embedding.PublishedModel;

@@ -2,7 +2,10 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.ServingLake;
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeProgram.ServingLake;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;

@@ -2,6 +2,10 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.ExportedZip;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -2,6 +2,8 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.EmbeddedCommand;
+import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

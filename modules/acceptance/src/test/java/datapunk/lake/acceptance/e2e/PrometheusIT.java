@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.monitor.metrics.MetricCatalogue;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.formats.live.SecretBox;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.buffer.Buffer;

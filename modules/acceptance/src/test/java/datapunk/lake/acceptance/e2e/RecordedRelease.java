@@ -2,6 +2,8 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

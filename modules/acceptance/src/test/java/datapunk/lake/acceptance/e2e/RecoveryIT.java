@@ -1,9 +1,11 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.RecoveryProbe.refused;
+import static datapunk.lake.acceptance.support.RecoveryProbe.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.ArchivingLake;
+import datapunk.lake.acceptance.support.RecoveryProbe;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

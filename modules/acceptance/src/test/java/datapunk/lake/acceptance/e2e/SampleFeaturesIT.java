@@ -3,6 +3,9 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.sample.SampleTakeout;
 import io.vertx.core.json.JsonObject;

@@ -2,6 +2,7 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;

@@ -1,8 +1,9 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.ShardedLakes;
 import datapunk.lake.app.client.AlertClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShardClient;

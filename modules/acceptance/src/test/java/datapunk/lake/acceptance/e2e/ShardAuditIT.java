@@ -1,9 +1,12 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.MemberLake.problem;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.AuditEntries;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

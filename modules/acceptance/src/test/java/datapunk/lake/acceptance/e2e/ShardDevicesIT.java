@@ -1,10 +1,13 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.Vertx;

@@ -1,9 +1,11 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
-import static datapunk.lake.acceptance.e2e.MemberLake.problem;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,11 +1,12 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.e2e.ShardProcesses.Sender;
+import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;

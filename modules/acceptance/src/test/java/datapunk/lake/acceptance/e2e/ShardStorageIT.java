@@ -1,9 +1,11 @@
 package datapunk.lake.acceptance.e2e;
 
-import static datapunk.lake.acceptance.e2e.MemberLake.json;
+import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.RestorableMember;
+import datapunk.lake.acceptance.support.ShardedLakes;
 import datapunk.lake.testkit.SeaweedServer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

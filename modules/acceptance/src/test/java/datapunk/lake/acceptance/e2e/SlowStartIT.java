@@ -3,6 +3,7 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import java.nio.file.Files;
@@ -66,7 +67,11 @@ class SlowStartIT {
     })
     void onlyAFailedRestartIsRepeated(String fates, int starts, int code) throws Exception {
         var command = new ProcessBuilder(
-                "sh", "-euc", LAUNCHER, Path.of("../app/serve.sh").toAbsolutePath().toString(), folder.toString());
+                "sh",
+                "-euc",
+                LAUNCHER,
+                Path.of("../app/serve.sh").toAbsolutePath().toString(),
+                folder.toString());
         command.command().addAll(List.of(fates.split(" ", -1)));
         Process launcher = command.start();
         assertTrue(launcher.waitFor(Await.GUARD));

@@ -1,6 +1,6 @@
 package datapunk.lake.acceptance.e2e;
 
-import datapunk.lake.acceptance.connections.ConnectionClient;
+import datapunk.lake.acceptance.support.ConnectionClient;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.TestDatabase;

@@ -2,6 +2,8 @@ package datapunk.lake.acceptance.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

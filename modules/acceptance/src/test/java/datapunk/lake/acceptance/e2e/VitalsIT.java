@@ -3,6 +3,8 @@ package datapunk.lake.acceptance.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.HealthExports;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.output.DayText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

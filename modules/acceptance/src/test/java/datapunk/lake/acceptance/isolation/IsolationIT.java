@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import datapunk.lake.acceptance.e2e.ServerAtNoon;
 import datapunk.lake.acceptance.isolation.Case.Impersonal;
 import datapunk.lake.acceptance.isolation.Case.Read;
 import datapunk.lake.acceptance.isolation.Case.Write;
+import datapunk.lake.acceptance.support.ServerAtNoon;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
