@@ -1,7 +1,7 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.accounts;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static datapunk.lake.acceptance.browser.OidcProviderProcess.logIn;
+import static datapunk.lake.acceptance.accounts.OidcProviderProcess.logIn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

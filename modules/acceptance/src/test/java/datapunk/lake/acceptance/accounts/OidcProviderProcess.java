@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.accounts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
