@@ -1,0 +1,9 @@
+/**
+ * Backups, restores and point-in-time recovery.
+ *
+ * <p>Tests {@code docs/operating/backup.md}.
+ */
+@NullMarked
+package datapunk.lake.acceptance.backup;
+
+import org.jspecify.annotations.NullMarked;
