@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.connections;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.connections;
 
 import datapunk.lake.acceptance.support.ConnectionClient;
 import datapunk.lake.testkit.Await;
