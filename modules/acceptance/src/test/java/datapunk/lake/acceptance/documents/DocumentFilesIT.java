@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.documents;
 
 import static datapunk.lake.acceptance.support.MediaLake.tgz;
 import static datapunk.lake.acceptance.support.MediaLake.zip;

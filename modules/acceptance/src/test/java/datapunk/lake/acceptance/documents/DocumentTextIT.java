@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.documents;
 
 import static datapunk.lake.acceptance.support.EmailAttachments.attach;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
