@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.editing;
 
 import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

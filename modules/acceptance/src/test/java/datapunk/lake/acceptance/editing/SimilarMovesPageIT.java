@@ -1,10 +1,9 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.editing;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.acceptance.e2e.Commutes;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.editing;
 
 import static datapunk.lake.acceptance.support.DayToEdit.DATE;
 import static datapunk.lake.acceptance.support.DayToEdit.at;

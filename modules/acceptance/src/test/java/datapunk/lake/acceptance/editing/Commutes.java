@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.editing;
 
 import datapunk.lake.acceptance.support.Takeout;
 import io.vertx.core.json.JsonArray;

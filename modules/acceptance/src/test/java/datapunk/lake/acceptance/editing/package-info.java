@@ -1,0 +1,9 @@
+/**
+ * Corrections, notes, hidden items and deleted periods.
+ *
+ * <p>Tests {@code docs/using/editing.md}.
+ */
+@NullMarked
+package datapunk.lake.acceptance.editing;
+
+import org.jspecify.annotations.NullMarked;
