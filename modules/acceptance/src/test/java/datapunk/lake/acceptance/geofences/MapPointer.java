@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.geofences;
 
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.options.MouseButton;
