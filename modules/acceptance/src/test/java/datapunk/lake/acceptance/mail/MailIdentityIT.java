@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.mail;
 
 import static datapunk.lake.acceptance.support.MediaLake.mailbox;
 import static datapunk.lake.acceptance.support.TwoAccounts.column;
