@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.monitoring;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
