@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.pages;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.WaitForSelectorState;
