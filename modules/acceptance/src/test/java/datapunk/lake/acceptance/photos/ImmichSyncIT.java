@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.photos;
 
 import static datapunk.lake.acceptance.support.FakeImmich.replying;
 import static datapunk.lake.acceptance.support.TwoAccounts.column;

@@ -1,0 +1,9 @@
+/**
+ * Photos, videos, albums and Immich.
+ *
+ * <p>Tests {@code docs/using/photos.md}.
+ */
+@NullMarked
+package datapunk.lake.acceptance.photos;
+
+import org.jspecify.annotations.NullMarked;
