@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.search;
 
 import static datapunk.lake.acceptance.support.LakeProgram.assertPrints;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.search;
 
 import static datapunk.lake.acceptance.support.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
