@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.security;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 

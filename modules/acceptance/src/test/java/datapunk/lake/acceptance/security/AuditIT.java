@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.security;
 
 import static datapunk.lake.acceptance.support.MemberLake.code;
 import static datapunk.lake.acceptance.support.MemberLake.json;

@@ -1,0 +1,9 @@
+/**
+ * The audit log, private files, TLS and rate limits.
+ *
+ * <p>Tests {@code docs/operating/security.md} and {@code docs/operating/remote-access.md}.
+ */
+@NullMarked
+package datapunk.lake.acceptance.security;
+
+import org.jspecify.annotations.NullMarked;
