@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.shards;
 
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;

@@ -1,11 +1,11 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.shards;
 
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.e2e.ShardProcesses.Sender;
+import datapunk.lake.acceptance.shards.ShardProcesses.Sender;
 import datapunk.lake.acceptance.support.DatabaseContent;
 import datapunk.lake.acceptance.support.RestorableMember;
 import datapunk.lake.testkit.Await;

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.shards;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import datapunk.lake.acceptance.e2e.TableLock;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.AccountClient;
