@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.sharing;
 
 import static datapunk.lake.acceptance.support.GeofenceAccount.point;
 import static datapunk.lake.acceptance.support.MemberLake.json;

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.sharing;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;

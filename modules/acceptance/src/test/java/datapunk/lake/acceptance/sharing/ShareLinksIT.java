@@ -1,8 +1,8 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.sharing;
 
-import static datapunk.lake.acceptance.e2e.SharedLife.CAFE_LON;
-import static datapunk.lake.acceptance.e2e.SharedLife.HOME_LON;
-import static datapunk.lake.acceptance.e2e.SharedLife.measureNearest;
+import static datapunk.lake.acceptance.sharing.SharedLife.CAFE_LON;
+import static datapunk.lake.acceptance.sharing.SharedLife.HOME_LON;
+import static datapunk.lake.acceptance.sharing.SharedLife.measureNearest;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;

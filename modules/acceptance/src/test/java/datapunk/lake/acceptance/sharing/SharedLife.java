@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.sharing;
 
 import datapunk.lake.geo.Geodesy;
 import io.vertx.core.json.JsonArray;
