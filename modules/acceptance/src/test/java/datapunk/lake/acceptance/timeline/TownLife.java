@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.timeline;
 
 import java.io.IOException;
 import java.nio.file.Files;

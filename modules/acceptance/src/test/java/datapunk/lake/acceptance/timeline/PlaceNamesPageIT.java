@@ -1,9 +1,8 @@
-package datapunk.lake.acceptance.browser;
+package datapunk.lake.acceptance.timeline;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.acceptance.e2e.TownLife;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
