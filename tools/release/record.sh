@@ -51,6 +51,6 @@ printf 'token=%s\nkey=%s\nshare=%s\n' "$token" "$key" "$share" >"$out/credential
 lake backup "$out/backup"
 rm -f "$out/backup/lock"
 postgres=$(dirname -- "$(find "$LAKE_DATA/postgres" -name secret)")
-"$java" -cp "$jar:$tests/target/test-classes" datapunk.lake.acceptance.e2e.ProgramInterface "$LAKE_DATA/metrics" \
+"$java" -cp "$jar:$tests/target/test-classes" datapunk.lake.acceptance.upgrading.ProgramInterface "$LAKE_DATA/metrics" \
   "jdbc:postgresql://127.0.0.1:$(cat "$postgres/port")/lake?user=lake&password=$(cat "$postgres/secret")" \
   "$(dirname -- "$jar")/../../../config/lake.properties" >"$out/interface.txt"

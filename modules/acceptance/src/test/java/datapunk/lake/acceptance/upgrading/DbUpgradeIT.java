@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.upgrading;
 
 import static datapunk.lake.acceptance.support.RecoveryProbe.refused;
 import static datapunk.lake.acceptance.support.RecoveryProbe.succeeded;

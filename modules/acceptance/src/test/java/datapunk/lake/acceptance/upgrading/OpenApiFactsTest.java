@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.upgrading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.upgrading;
 
 import java.util.ArrayList;
 import java.util.HashSet;

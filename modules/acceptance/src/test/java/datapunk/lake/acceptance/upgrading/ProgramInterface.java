@@ -1,4 +1,4 @@
-package datapunk.lake.acceptance.e2e;
+package datapunk.lake.acceptance.upgrading;
 
 import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.app.config.Setting;

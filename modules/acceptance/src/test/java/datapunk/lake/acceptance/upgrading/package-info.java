@@ -1,0 +1,9 @@
+/**
+ * The data and the interfaces of earlier releases, and a newer PostgreSQL.
+ *
+ * <p>Tests {@code docs/operating/upgrading.md}.
+ */
+@NullMarked
+package datapunk.lake.acceptance.upgrading;
+
+import org.jspecify.annotations.NullMarked;
