@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# ./lake test -Dtest=A,B; sourced by test.sh, whose functions and variables it uses.
+# ./lake test -Dtest=A,B and ./lake test FEATURE; sourced by test.sh, whose functions and variables it uses.
 
 # Prints the shell pattern of each class that -Dtest includes, then its methods or "*". Surefire applies the exclusions.
 selectors() {
@@ -50,7 +50,7 @@ run_selected() { # run_selected [MAVEN_ARGUMENT…]
   else
     set -- -Dlicense.skipAddThirdParty "$@"
   fi
-  run_maven -Dweb.skip=true -Dmaven.compiler.useIncrementalCompilation=false -Dlake.test.excluded=none \
+  run_maven -Dweb.skip=true -Dmaven.compiler.useIncrementalCompilation=false "-Dlake.test.excluded=$excluded" \
     -pl "$(echo "$selected" | cut -d/ -f1,2 | sort -u | paste -sd, -)" -am "-Dtest=$selection" "$@" test
   if grep -Eq 'NoSuch(Method|Field)Error|AbstractMethodError|IncompatibleClassChangeError' target/test.log; then
     say "a class may be outdated. Add --rebuild to compile everything again."

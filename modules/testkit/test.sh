@@ -2,14 +2,17 @@
 
 usage() {
   cat <<'EOF'
-Usage: ./lake test [OPTION]...
-Check documentation, style and sizes. If they pass, run the tests of all modules and of the web interface,
-NullAway and the linters.
+Usage: ./lake test [FEATURE]... [OPTION]...
+Run the quick tests: the checks of documentation, style and sizes, all unit and property tests, the tests of the
+web interface, one system test for each feature, and the test that accounts are isolated.
 
-  --all           Also run the tests tagged "slow". Some of them need micromamba. Implies --strict.
+  FEATURE         Only run the system tests of this feature. The name of its page in the manual also works.
+  --rest          Run what the quick tests leave out: the other integration tests, NullAway and the linters.
+  --full          Run the quick tests and the rest, as CI does.
+  --all           Also run the tests tagged "slow". Some of them need micromamba. Implies --full and --strict.
   --strict        Never repeat a failed class.
   --fast          Only run tests that need no server, browser or network. Skips the static checks.
-  --changed       Only test modules that differ from upstream, and the modules that depend on them.
+  --changed       Only test modules that differ from upstream, and the modules that depend on them. Implies --full.
   --lint          Only run the linters, NullAway and the checks of formatting, documentation, style and sizes.
   --coverage      Write a JaCoCo report to target/coverage/index.html. Can be combined with the options above.
   -Dtest=A,B      Only run these classes, even if they are slow. Also takes Class#method and patterns such as '*PageIT'.
@@ -23,7 +26,10 @@ Other arguments are passed to Maven.
 Test classes that need a server, a browser or the network end in IT. --fast runs those that end in Test or Properties.
 On a slow machine, multiply all time limits: LAKE_TEST_TIMEOUT_FACTOR=3 ./lake test
 The full Maven output is in target/test.log.
+
+Features:
 EOF
+  show_features
 }
 
 changed_modules() { # those with a file that differs from upstream; a file outside the modules counts for what reads it
@@ -148,19 +154,12 @@ report_coverage() {
   say "coverage report: $home/target/coverage/index.html"
 }
 
-patterns() { # of the test classes in some folders: patterns "FOLDER…" "ENDING…"
-  for folder in $1; do
-    for ending in $2; do printf '%s/**/*%s,' "$folder" "$ending"; done
-  done
-}
-
 share_postgres() { # among all test classes. If this run is killed, the next one finds by the name that nobody needs it.
   LAKE_TEST_HOME=$(mktemp -d "/tmp/lake-test-$$-XXXXXX")
   export LAKE_TEST_HOME
 }
 
 classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
-checks=DocsTest,DocsIT,StyleTest,SizesTest
 lint_failed="linters: see target/lint.log, or run them alone with: ./lake test --lint"
 
 run_lint() {
@@ -173,28 +172,52 @@ run_lint() {
   cat target/lint.log >&2
 }
 
-run_all() { # builds everything first, so that the linters can use the time in which tests wait
+build_and_check() { # build_and_check MAVEN_ARGUMENT…: builds everything, and fails if no further test should run
   touch target/test-started # for selection.sh
-  sh webroot/build.sh packages
+  sh webroot/build.sh packages || exit
+  run_maven -Dweb.skipTests "-Dtest=$checks" "$@"
+  grep -q 'BUILD SUCCESS' target/test.log || return 1
+  any_test_failed || return 0
+  unlinted="the other tests did not run, because a check of documentation, style or sizes failed"
+  return 1
+}
+
+run_tier() { # run_tier [MAVEN_ARGUMENT…]
   # shellcheck disable=SC2086
-  run_maven "$@" -Dweb.skipTests -Dtest=$checks package $classpaths
-  grep -q 'BUILD SUCCESS' target/test.log || return 0
-  if any_test_failed; then
-    unlinted="the other tests and the linters did not run, because a check of documentation, style or sizes failed"
-    return 0
-  fi
-  others="$(patterns "$folders" 'Test Properties IT Golden')!$(echo $checks | sed 's/,/,!/g')"
+  run_maven $already_built "-Dtest=$(select_tier "$tier" "$folders" "$repeated")" "$@" test
+  retry_failed "$@"
+}
+
+run_quick() { # None of these tests needs the jar, so it is not packed.
+  build_and_check "$@" test || return 0
+  run_tier "$@"
+}
+
+run_with_linters() { # builds everything first, so that the linters can use the time in which tests wait
+  unchecked=
+  [ "$tier" = full ] || { unchecked=-DskipTests && set -- -Dweb.skipTests "$@"; }
+  # shellcheck disable=SC2086
+  build_and_check "$@" $unchecked package $classpaths || return 0
   # A pipeline, not a background job, so that Ctrl-C stops both.
   { nice -n 19 sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
-    # shellcheck disable=SC2086
-    run_maven $already_built "-Dtest=$others" "$@" test
-    retry_failed "$@"
+    run_tier "$@"
     say "waiting for the linters"
   }
   cat target/lint.log >&2
   [ -f "$LAKE_TEST_HOME/linted" ] || unlinted=$lint_failed
 }
 
+choose_tier() { # choose_tier rest|full
+  [ "${tier:-$1}" = "$1" ] || die "--full includes --rest; choose one of them"
+  tier=$1
+}
+
+cd "$home"
+# shellcheck source=/dev/null
+. modules/testkit/tiers.sh
+tier=
+features=
+previous=
 fast=
 all=
 strict=
@@ -207,6 +230,7 @@ for word in "$@"; do
   shift
   case "$word" in
     --help | -h) usage && exit ;;
+    --rest | --full) choose_tier "${word#--}" ;;
     --fast) fast=yes ;;
     --lint) lint_only=yes ;;
     --strict) strict=yes ;;
@@ -216,16 +240,30 @@ for word in "$@"; do
     --rebuild) rebuild=yes ;;
     -Dtest | -Dtest=) die "-Dtest needs the name of a test class, as in -Dtest=ArcTest" ;;
     -Dtest=*) selection=${selection:+$selection,}${word#*=} ;;
-    *) set -- "$@" "$word" ;;
+    -* | *:* | clean) set -- "$@" "$word" ;;
+    *)
+      case "$previous" in # Maven's options that take a value
+        -[DPTfst] | -pl | -rf | -gs | --projects | --threads | --settings | --define | --activate-profiles) set -- "$@" "$word" ;;
+        *) features="${features:+$features,}datapunk/lake/acceptance/$(find_feature "$word")/*" ;;
+      esac
+      ;;
   esac
+  previous=$word
 done
+[ -z "$tier" ] || [ -z "$features$selection$fast$lint_only" ] \
+  || die "--$tier cannot be combined with a feature, -Dtest, --fast or --lint"
+[ -z "$features" ] || [ -z "$fast$lint_only$changed" ] || die "a feature cannot be combined with --fast, --lint or --changed"
+[ -n "$tier" ] || [ -z "$all$changed" ] || tier=full
+[ -n "$tier$features$selection$fast$lint_only" ] || tier=quick
+excluded=none # the tag that a feature or -Dtest leaves out
+[ -n "$all$selection" ] || excluded=slow
+selection=$selection${selection:+${features:+,}}$features
 [ -z "$lint_only" ] || fast=
 export LAKE_TEST_TIMEOUT_FACTOR="${LAKE_TEST_TIMEOUT_FACTOR:-1}"
 case "$LAKE_TEST_TIMEOUT_FACTOR" in
   [1-9] | [1-9][0-9] | [1-9][0-9][0-9]) set -- "$@" "-Dlake.timeoutFactor=$LAKE_TEST_TIMEOUT_FACTOR" ;;
   *) die "LAKE_TEST_TIMEOUT_FACTOR must be a whole number from 1 to 999, not $LAKE_TEST_TIMEOUT_FACTOR" ;;
 esac
-cd "$home"
 # shellcheck source=/dev/null
 . modules/testkit/results.sh
 if [ -n "$selection" ]; then
@@ -239,25 +277,16 @@ elif [ -n "$changed" ]; then
   [ -n "$changed" ] || { say "nothing has changed" && exit; }
   say "testing changed modules and their dependents: $changed"
 fi
-[ -n "$fast" ] || have shellcheck || want shellcheck
 [ -n "$fast" ] || want_servers # the check of the schema page needs PostgreSQL
-if [ -z "$fast$lint_only" ]; then
-  want_headless_browser
-  have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
-  have strace || ! can_install || want strace
-  want_decoders
-  ! have tesseract || tesseract --list-langs 2>/dev/null | grep -qx deu || want tesseract-ocr-deu
-  have exiftool || want libimage-exiftool-perl
-  have mosquitto_pub || want mosquitto-clients
-  [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd
-  have radicale || want radicale
-  have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
-  /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || ! can_install || want python3-aiosmtpd
-  if can_install; then # without these, the tests of failover and recovery are skipped
-    want_cluster
-    have pgbackrest || want pgbackrest
-  fi
+if [ -n "$lint_only" ]; then
+  have shellcheck || want shellcheck
+elif [ -z "$fast" ]; then
+  want_quick_programs
+  [ "$tier" = quick ] || want_other_programs
 fi
+# A quick test that was skipped for lack of one of these programs must not be lost, so it runs again with the rest.
+repeated=
+[ "$tier" != rest ] || [ -z "$missing" ] || repeated=$(list_skipping_classes)
 [ -z "$all" ] || have gpsbabel || want gpsbabel
 use_build_tools
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
@@ -272,19 +301,29 @@ folders=datapunk/lake
 [ -z "$fast" ] || export LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none
 unlinted=
 unmatched=
+started=$(date +%s)
 say "building and testing; the full output is in target/test.log"
 share_postgres
 if [ -n "$lint_only" ]; then
   run_lint
 elif [ -n "$selection" ]; then
   run_selected "$@"
-  retry_failed -Dlake.test.excluded=none "$@"
+  retry_failed "-Dlake.test.excluded=$excluded" "$@"
   unmatched=$(unmatched_selectors)
 elif [ -n "$fast" ]; then
   run_maven -Dweb.skip=true "-Dtest=$(patterns "$folders" 'Test Properties')" "$@" test
+elif [ "$tier" = quick ]; then
+  run_quick "$@"
 else
-  run_all "$@"
+  run_with_linters "$@"
 fi
 rm -rf "$LAKE_TEST_HOME"
 [ -z "$coverage" ] || report_coverage
-summarise ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"}
+status=0
+summarise ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"} || status=$?
+seconds=$(($(date +%s) - started))
+{
+  echo "Building and testing took $((seconds / 60)) min $((seconds % 60)) s."
+  [ "$tier" != quick ] || explain_quick_tier
+} | tee -a target/test-summary.txt
+exit "$status"

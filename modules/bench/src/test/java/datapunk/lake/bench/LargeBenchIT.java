@@ -10,7 +10,7 @@ import picocli.CommandLine;
 /** A small form of the benchmark on a real lake. */
 @Tag("slow")
 class LargeBenchIT {
-    /** Built by the module {@code app}; {@code ./lake test} makes it first. */
+    /** Built by the module {@code app}; {@code ./lake test --full} makes it first. */
     private static final String JAR = "lake.jar";
 
     @BeforeAll

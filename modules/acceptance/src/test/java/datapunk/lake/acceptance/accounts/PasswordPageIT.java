@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member chooses, uses, changes, forgets and removes a password. */
 @Tag("integrity")
+@Tag("smoke")
 class PasswordPageIT extends BrowserTestCase {
     private static final String NAME = "Zoë <b>*";
     private static final String FIRST = "correct horse battery";

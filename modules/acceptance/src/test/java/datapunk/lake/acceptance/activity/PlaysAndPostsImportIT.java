@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Plays and posts, from the file to the API. Each test has an account of its own. */
 @Tag("integrity")
+@Tag("smoke")
 final class PlaysAndPostsImportIT {
     private static final Path SAMPLES = Path.of("../formats/src/test/resources/samples");
     private static final String DAYS = "?from=2023-04-01&to=2023-04-15";

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers to questions through the API, MCP and the command line. */
+@Tag("smoke")
 class AnswersIT {
     private static final String STEPS = "/api/answers?operation=total&subject=steps";
     private static final String WHERE = "/api/search?q=where+was+I+on+22+April+2019";

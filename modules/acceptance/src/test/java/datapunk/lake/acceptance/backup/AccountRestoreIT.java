@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores one member from a backup, by the commands that people use. */
 @Tag("integrity")
+@Tag("smoke")
 class AccountRestoreIT {
     private static final String POINT = "{\"_type\": \"location\", \"tst\": 1700000000, \"lon\": 13.4, \"lat\": 52.5}";
     /** The rows of other accounts, apart from the entry that a restore adds to the administrator's audit log. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code /api/indexes} on a lake with imported and live data. The module's own tests cover damage. */
 @Tag("integrity")
+@Tag("smoke")
 class IndexApiIT {
     private static final String JOBS = "/api/indexes/jobs";
     private static final String OTHER = "the-token-of-the-other-account";

@@ -20,9 +20,11 @@ import datapunk.lake.bus.cluster.ClusterStatus.State;
 import datapunk.lake.bus.json.RecordJson;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Cluster page. {@code ClusterDemoIT} checks the status of a real cluster; here the test supplies one. */
+@Tag("smoke")
 class ClusterPageIT extends BrowserTestCase {
     private static final String API = "**/api/cluster";
     private static final ClusterStatus DEGRADED = new ClusterStatus(

@@ -12,9 +12,11 @@ import datapunk.lake.testkit.Dovecot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The settings of connections and the list of their imports, with a real mail server. */
+@Tag("smoke")
 class ConnectionsPageIT extends BrowserTestCase {
     ConnectionsPageIT() {
         super(With.TOKEN);

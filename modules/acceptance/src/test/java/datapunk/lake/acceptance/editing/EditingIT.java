@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Excluded points, added stays and moves, notes and disabled modes through the API. */
 @Tag("integrity")
+@Tag("smoke")
 class EditingIT {
     private static final List<String> PARTS = List.of("stays", "moves", "outliers", "notes");
 

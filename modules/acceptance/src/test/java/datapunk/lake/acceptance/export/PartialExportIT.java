@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Exports contacts and appointments in their own formats, and a period as a ZIP file. */
 @Tag("integrity")
+@Tag("smoke")
 class PartialExportIT {
     private static final String CARD = """
             BEGIN:VCARD

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Geofences from their creation to their events. Each test has an account of its own. */
 @Tag("integrity")
+@Tag("smoke")
 class GeofencesIT {
     private static final Instant START = Instant.parse("2024-03-04T12:00:00Z");
     private static final String HOME = "{'name':'Home','lon':13.4,'lat':52.5}";

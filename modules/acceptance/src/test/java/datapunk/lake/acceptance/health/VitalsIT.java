@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Health data from overlapping exports, from the files to {@code /api/vitals} and the text of {@code lake day}. */
 @Tag("integrity")
+@Tag("smoke")
 final class VitalsIT {
     @TempDir
     private static Path folder;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A file that is dropped on the page becomes points on the map, and is undone. */
 @Tag("integrity")
+@Tag("smoke")
 class DroppedFileIT extends BrowserTestCase {
     private static final int POINTS = 5000;
     private static final int WRONG = 3;

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @ExtendWith(ServerAtNoon.class)
 @Tag("integrity")
+@Tag("smoke")
 class IsolationIT {
     private static final ByteArrayOutputStream LOGGED = new ByteArrayOutputStream();
     private static final StreamHandler LOG_COPY = new StreamHandler(LOGGED, new SimpleFormatter());

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Threads, messages and contacts over HTTP, from real imports. Each test uses its own year and labels. */
 @Tag("integrity")
+@Tag("smoke")
 class MailIT {
     private static final String INVOICE = """
             Content-Type: multipart/mixed; boundary=b

@@ -16,10 +16,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Pipeline page with a real import. */
+@Tag("smoke")
 class PipelinePageIT extends BrowserTestCase {
     private static final String GPX = """
             <gpx version="1.1"><trk><trkseg>

@@ -8,9 +8,11 @@ import com.microsoft.playwright.options.AriaRole;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The journeys that a person makes, on a phone with a light theme. */
+@Tag("smoke")
 class PhoneIT extends BrowserTestCase {
     PhoneIT() {
         super(With.SAMPLE_ON_OFFER);

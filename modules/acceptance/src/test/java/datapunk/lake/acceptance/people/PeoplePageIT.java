@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One person across a contact card, an email, two chats and a photo, and the edits that link them. */
+@Tag("smoke")
 class PeoplePageIT extends BrowserTestCase {
     private static final String CONTACTS = """
             BEGIN:VCARD

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 @Tag("integrity")
+@Tag("smoke")
 class ReceiversIT {
     private static final String POINT =
             "{\"_type\":\"location\",\"tst\":1717243200,\"lat\":55.6761,\"lon\":12.5683,\"vel\":36,\"topic\":\"owntracks/a/b\"}";

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gallery, the viewer, and photos on the other pages. */
+@Tag("smoke")
 class PhotosPageIT extends BrowserTestCase {
     private Path library;
 

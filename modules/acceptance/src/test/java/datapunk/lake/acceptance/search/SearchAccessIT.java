@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searching real imports over HTTP and on the command line, with two accounts and restricted keys. */
 @Tag("integrity")
+@Tag("smoke")
 class SearchAccessIT {
     private static Path folder;
     private static TwoAccounts accounts;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log, and API keys that expire. */
 @Tag("integrity")
+@Tag("smoke")
 class AuditIT {
     private static final String DELETION = """
             {"corrections": [{"kind": "delete", "start": "2019-04-03T01:00:00Z", "end": "2019-04-03T03:00:00Z"}]}

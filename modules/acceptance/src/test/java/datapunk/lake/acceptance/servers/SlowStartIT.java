@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A start survives requests that time out, and the launcher repeats a restart that fails. */
+@Tag("smoke")
 class SlowStartIT {
     /** Runs the launcher's loop with a server that takes the next of its arguments as its fate. */
     private static final String LAUNCHER = """

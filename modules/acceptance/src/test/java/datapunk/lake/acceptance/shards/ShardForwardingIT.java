@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Anna lives on {@code eu} and Ben on {@code us}. Both use the addresses of the other shards. */
 @Tag("integrity")
+@Tag("smoke")
 class ShardForwardingIT {
     private static final AtomicInteger SECONDS = new AtomicInteger(1_700_000_000);
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Links to days and trips. Each test that changes data has days of its own. */
 @Tag("integrity")
+@Tag("smoke")
 class ShareLinksIT {
     @TempDir
     static Path folder;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Modes that sources report reach the timeline, also through the lake's own GPX export. */
+@Tag("smoke")
 class ReportedModesIT {
     private static final Instant START = Instant.parse("2024-05-11T09:00:00Z");
     private static final String STRAVA = """

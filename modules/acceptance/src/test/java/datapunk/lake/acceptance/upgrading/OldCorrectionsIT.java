@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * corrections come from {@code tools/release/record-corrections.sh}. Times are UTC, in July 2024.
  */
 @Tag("integrity")
+@Tag("smoke")
 class OldCorrectionsIT {
     private static final Path RECORDED = Path.of("src/test/resources/corrected");
 

@@ -29,8 +29,7 @@ class CoherenceIT {
     /** Built by the module {@code app}. If it is missing, the test fails, because nothing would be tested. */
     private static Path jar() {
         Path jar = Path.of(System.getProperty("lake.jar", "../app/target/lake.jar"));
-        assertTrue(
-                Files.exists(jar), () -> jar.toAbsolutePath() + " is missing; run ./lake test, which makes it first");
+        assertTrue(Files.exists(jar), () -> jar.toAbsolutePath() + " is missing; run ./lake build first");
         return jar.toAbsolutePath().normalize();
     }
 
