@@ -22,7 +22,7 @@ public final class TestHome {
 
     /** A task for the end of the JVM. */
     @FunctionalInterface
-    interface Action {
+    public interface Action {
         void run() throws Exception;
     }
 
@@ -33,7 +33,8 @@ public final class TestHome {
         return Folder.PATH;
     }
 
-    static void atEnd(String name, Action action) {
+    /** Runs a task when the JVM ends. */
+    public static void atEnd(String name, Action action) {
         Hook.install();
         CLEANUPS.push(new Cleanup(name, action));
     }

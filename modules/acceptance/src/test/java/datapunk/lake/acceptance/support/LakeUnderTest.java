@@ -48,6 +48,7 @@ public final class LakeUnderTest implements AutoCloseable {
 
     private final LakeConfig config;
     private final Optional<TestDatabase> database;
+    private final boolean isShared;
     private RunningLake lake;
     private String token = "";
     private String key;
@@ -62,7 +63,20 @@ public final class LakeUnderTest implements AutoCloseable {
         database.ifPresent(given -> environment.put("LAKE_DATABASE_URL", given.url()));
         this.config = LakeConfig.read(environment);
         this.database = database;
+        this.isShared = false;
         start();
+    }
+
+    /** A new account on a lake that keeps running after {@link #close}; see {@link PackageLake}. */
+    LakeUnderTest(LakeUnderTest shared) {
+        this.config = shared.config;
+        this.database = shared.database;
+        this.isShared = true;
+        this.lake = shared.lake;
+        this.token = shared.token;
+        this.key = createAccount();
+        // Only the local key may import by path, so the client acts for the account as a command with --account does.
+        this.client = new LakeClient(lake.process().url(), localKey(), Optional.of(String.valueOf(readAccountId())));
     }
 
     /** A new database with the current schema. */
@@ -107,6 +121,9 @@ public final class LakeUnderTest implements AutoCloseable {
 
     /** Starts it again after {@link #close}. It keeps its address only if {@code LAKE_PORT} was set. */
     public void start() {
+        if (isShared) {
+            throw new IllegalStateException("A test that restarts its lake needs one of its own.");
+        }
         lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         lake.token().ifPresent(created -> token = created);
         key = lake.process().key();
@@ -160,6 +177,11 @@ public final class LakeUnderTest implements AutoCloseable {
         return url() + "/#code=" + lake.createCode(Duration.ofMinutes(15));
     }
 
+    /** Its data folder. */
+    public Path dataFolder() {
+        return config.data();
+    }
+
     /** Its database, if the test gave it one. */
     public TestDatabase database() {
         return database.orElseThrow();
@@ -188,9 +210,17 @@ public final class LakeUnderTest implements AutoCloseable {
 
     /** Waits until no background work is left for the current account. */
     public void settle() {
-        var http = new LakeHttp(this);
-        int account = http.json("/api/session").getJsonObject("account").getInteger("id");
-        new PendingWork(database(), account, http::json).settle();
+        new PendingWork(database(), readAccountId(), new LakeHttp(this)::json).settle();
+    }
+
+    /** The key or token of the current account. */
+    public String key() {
+        return key;
+    }
+
+    /** The ID of the current account. */
+    public int readAccountId() {
+        return new LakeHttp(this).json("/api/session").getJsonObject("account").getInteger("id");
     }
 
     /** Waits for the end of an import. @return the ledger, whose counts are checked */
@@ -227,6 +257,8 @@ public final class LakeUnderTest implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        lake.close();
+        if (!isShared) {
+            lake.close();
+        }
     }
 }

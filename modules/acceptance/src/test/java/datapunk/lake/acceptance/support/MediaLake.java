@@ -40,9 +40,10 @@ public record MediaLake(LakeUnderTest lake) {
         try (var connection = lake.database().connect();
                 var query = connection.prepareStatement("select i.id, case when isfinite(i.t) then"
                         + " (extract(epoch from i.t) * 1000)::bigint else 9223372036854775807 end from item i"
-                        + " join stream s on s.id = i.stream where s.feed = ? and i.title = ?")) {
+                        + " join stream s on s.id = i.stream where s.feed = ? and i.title = ? and i.shard_key = ?")) {
             query.setString(1, feed);
             query.setString(2, title);
+            query.setInt(3, lake.readAccountId());
             var rows = query.executeQuery();
             assertTrue(rows.next(), title);
             return "/api/media/" + new ItemId(rows.getLong(2), rows.getObject(1, UUID.class)).text();
