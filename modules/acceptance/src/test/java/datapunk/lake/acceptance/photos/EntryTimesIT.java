@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -40,7 +41,7 @@ final class EntryTimesIT {
 
     @BeforeAll
     static void start() {
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        lake = PackageLake.newAccount();
         http = HttpClient.newHttpClient();
     }
 

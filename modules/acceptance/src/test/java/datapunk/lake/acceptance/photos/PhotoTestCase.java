@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lake for the tests of one class, each of which imports photos into the July of its own year. */
+/** An account for the tests of one class, each of which imports photos into the July of its own year. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class PhotoTestCase {
     Path folder;
@@ -36,7 +37,7 @@ abstract class PhotoTestCase {
     @BeforeAll
     void start(@TempDir Path temporary) {
         folder = temporary;
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        lake = PackageLake.newAccount();
         media = new MediaLake(lake);
         http = media.http();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
@@ -24,9 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Converted videos, live and motion photos, and camera details. ffmpeg and ExifTool make and check the files. */
 @Tag("integrity")
 class VideoPlaybackIT {
-    @TempDir
-    static Path data;
-
     @TempDir
     static Path folder;
 
@@ -63,7 +61,7 @@ class VideoPlaybackIT {
             out.write(clip);
             out.write("SEFH, which is a trailer, SEFT".getBytes(StandardCharsets.US_ASCII));
         }
-        lake = LakeUnderTest.fresh(data);
+        lake = PackageLake.newAccount();
         media = new MediaLake(lake);
         lake.load(roll);
     }
