@@ -3,14 +3,13 @@ package datapunk.lake.acceptance.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.testkit.Fixtures;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Splits of real recordings, compared with the laps that the watches computed. */
 class WorkoutSplitsGolden {
@@ -42,9 +41,9 @@ class WorkoutSplitsGolden {
     }
 
     @Test
-    void splitsAgreeWithTheWatch(@TempDir Path data) throws Exception {
+    void splitsAgreeWithTheWatch() throws Exception {
         Fixtures.folder();
-        try (var lake = LakeUnderTest.fresh(data)) {
+        try (var lake = PackageLake.newAccount()) {
             List<JsonObject> miles = readSplits(lake, "fit/gpsbabel__fit-sample.fit");
             assertEquals(LAPS.size(), miles.size());
             for (int i = 0; i < LAPS.size(); i++) {
