@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class BrowserHistoryImportIT {
         var files = List.of(
                 new LakeHttp.Upload("History", SAMPLES.resolve("browser-history.sqlite")),
                 new LakeHttp.Upload("History.json", SAMPLES.resolve("google-chrome-history.json")));
-        try (LakeUnderTest lake = LakeUnderTest.fresh(folder.resolve("data"))) {
+        try (LakeUnderTest lake = PackageLake.newAccount()) {
             var http = new LakeHttp(lake);
             for (List<LakeHttp.Upload> order : List.of(files, files.reversed())) {
                 lake.switchToNewAccount();

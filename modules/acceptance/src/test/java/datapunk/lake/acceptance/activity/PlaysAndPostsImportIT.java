@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.Takeout;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +37,7 @@ final class PlaysAndPostsImportIT {
 
     @BeforeAll
     static void start() {
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        lake = PackageLake.newAccount();
         http = new LakeHttp(lake);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.acceptance.support.GeofenceAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class TopicsIT {
     private static GeofenceAccount user;
 
     @BeforeAll
-    static void fill(@TempDir Path data, @TempDir Path files) throws IOException {
+    static void fill(@TempDir Path files) throws IOException {
         writeMusic(files);
         Files.writeString(files.resolve("ViewingActivity.csv"), """
                 Profile Name,Start Time,Duration,Title,Supplemental Video Type
@@ -50,9 +51,9 @@ class TopicsIT {
         Files.writeString(
                 files.resolve("tasks.ics"),
                 "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:1\nSUMMARY:Sweep\nEND:VTODO\nEND:VCALENDAR\n");
-        lake = LakeUnderTest.fresh(data);
+        lake = PackageLake.newAccount();
         lake.load(files);
-        user = new GeofenceAccount(lake, 1, lake.localKey());
+        user = new GeofenceAccount(lake, lake.readAccountId(), lake.key());
     }
 
     /** Every day has a play that begins before midnight and is scrobbled after it. */
