@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.TimelineLists;
 import datapunk.lake.testkit.Fixtures;
 import io.vertx.core.json.JsonObject;
@@ -29,10 +30,10 @@ class ReportedCasesGolden {
     private String importId;
 
     @BeforeAll
-    static void start(@TempDir Path data) {
+    static void start() {
         cases = Fixtures.folder().resolveSibling("cases").resolve("reports");
         assumeTrue(Files.isDirectory(cases), "no reported cases beside the fixtures");
-        lake = LakeUnderTest.fresh(data);
+        lake = PackageLake.newAccount();
     }
 
     @AfterAll

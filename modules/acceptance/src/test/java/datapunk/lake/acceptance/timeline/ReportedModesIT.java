@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.TimelineLists;
 import datapunk.lake.sample.SampleTakeout;
 import datapunk.lake.testkit.Fixtures;
@@ -54,7 +55,7 @@ class ReportedModesIT {
 
     @BeforeAll
     static void start(@TempDir Path data) {
-        lake = LakeUnderTest.fresh(data);
+        lake = PackageLake.newAccount();
     }
 
     @AfterAll
