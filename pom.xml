@@ -105,6 +105,8 @@
     <!-- Only for tests. Later versions need a newer Protobuf than Pub/Sub brings. -->
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
     <mcp.version>2.2.0</mcp.version>
+    <!-- The MCP SDK names a release candidate. -->
+    <reactor.version>3.9.0</reactor.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
     <lake.test.reports>surefire-reports</lake.test.reports>
@@ -337,6 +339,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>

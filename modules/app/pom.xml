@@ -275,6 +275,16 @@
                     <exclude>META-INF/native-image/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Zstandard: the same systems. -->
+                <filter>
+                  <artifact>com.github.luben:zstd-jni</artifact>
+                  <includes>
+                    <include>com/**</include>
+                    <include>linux/amd64/*</include>
+                    <include>linux/aarch64/*</include>
+                    <include>darwin/**</include>
+                  </includes>
+                </filter>
                 <!-- Search by meaning: Linux on x86-64 and Arm, and macOS on Arm, without debug symbols. -->
                 <filter>
                   <artifact>com.microsoft.onnxruntime:onnxruntime</artifact>

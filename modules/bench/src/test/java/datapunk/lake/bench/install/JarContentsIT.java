@@ -9,7 +9,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** What the jar has of the libraries for search by meaning. */
+/** What the jar has of the libraries with native code. */
 class JarContentsIT {
 
     private static List<String> files(String pattern) throws IOException {
@@ -30,6 +30,15 @@ class JarContentsIT {
                         "ai/djl/huggingface/tokenizers/jni/CharSpan.class",
                         "ai/djl/huggingface/tokenizers/jni/TokenizersLibrary.class"),
                 files(".*(ai.djl|dev/langchain4j).*"));
+    }
+
+    @Test
+    void hasZstandardOnlyForSupportedSystems() throws IOException {
+        assertEquals(
+                List.of("darwin/aarch64", "darwin/x86_64", "linux/aarch64", "linux/amd64"),
+                files(".*/libzstd-jni.*").stream()
+                        .map(name -> name.substring(0, name.lastIndexOf('/')))
+                        .toList());
     }
 
     @Test
