@@ -110,9 +110,11 @@ changed_since() { # changed_since FILE PATH…: whether a source file under the 
     -o -type f ! -name '*.md' -newer "$since" -print 2>/dev/null | head -n 1)" ]
 }
 
-built() {
-  [ -f "$jar" ] && ! changed_since "$jar" "$home/pom.xml" "$home/modules" "$home/webroot"
+up_to_date() { # up_to_date FILE: whether it exists, and no source file is newer
+  [ -f "$1" ] && ! changed_since "$1" "$home/pom.xml" "$home/modules" "$home/webroot"
 }
+
+built() { up_to_date "$jar"; }
 
 # shellcheck disable=SC2120
 build() { # build [MAVEN_ARGUMENT…]

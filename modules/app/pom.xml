@@ -10,6 +10,11 @@
   <artifactId>lake-app</artifactId>
   <description>Command line, settings, start-up and shutdown, and the jar.</description>
 
+  <properties>
+    <!-- ./lake release sets it when only the SBOM is missing. -->
+    <lake.jar.skip>false</lake.jar.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>datapunk.lake</groupId>
@@ -248,6 +253,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${lake.jar.skip}</skip>
               <outputFile>${project.build.directory}/lake.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>

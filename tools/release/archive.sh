@@ -19,8 +19,19 @@ checksums() {
   if have sha256sum; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
 
+names_this_commit() { # a commit that changes no source of the jar, such as one to the manual, leaves it "built"
+  commit=$(sh "$lib/commit.sh")
+  "$JAVA_HOME/bin/java" -jar "$jar" --version | grep -qx "Commit ${commit:-unknown}"
+}
+
 use_build_tools
-build -Prelease
+if ! built || ! names_this_commit; then
+  build -Prelease
+elif ! up_to_date "$lib/target/bom.json"; then
+  say "the jar is up to date; listing its libraries"
+  package modules/app -Prelease -Dlake.jar.skip=true
+fi
+touch "$lib/target/bom.json" # Maven keeps the old file if the list is the same.
 cd "$home" || exit
 version=$("$JAVA_HOME/bin/java" -jar "$jar" --version | sed -n 's/^Datapunk Lake //p')
 name=datapunk-lake-$version
