@@ -11,7 +11,13 @@ esac
 use_build_tools
 case ${1:-} in web | warming | heavy) sh "$home/webroot/build.sh" packages ;; esac
 built || build
-package modules/bench
+unfinished=$home/target/bench-unfinished # A build that was killed may leave half a jar.
+if [ -e "$unfinished" ] || ! up_to_date "$home/modules/bench/target/bench.jar"; then
+  say "building the benchmarks"
+  touch "$unfinished"
+  package modules/bench
+  rm "$unfinished"
+fi
 traces=$home/modules/bench/target/traces/simulator.jar # contains public traces for eviction policies
 case " $* " in
   *" --quick "*) ;;
