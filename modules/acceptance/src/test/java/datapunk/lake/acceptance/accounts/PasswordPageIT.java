@@ -101,6 +101,8 @@ class PasswordPageIT extends BrowserTestCase {
 
     private static void signOutAndIn(BrowserSession session) {
         session.go("#/settings/account").button("Sign out").click();
+        // Until the server has ended the session, the settings are shown, and they also have a field for a name.
+        session.button("Use an access token").waitFor();
         enter(session, SECOND);
         session.awaitText("The name or password is wrong.");
         assertAutocomplete(session, "username", "current-password");
