@@ -24,14 +24,10 @@ case "${1:-build}" in
     ;;
   test) # Maven's skipTests, its maven.test.failure.ignore, and where it keeps the reports of tests
     [ "$2" = true ] && exit 0
+    npm run --silent test && exit 0
     mkdir -p "$4"
-    failed=0
-    for script in check test; do
-      npm run --silent "$script" && continue
-      failed=1
-      echo "<testsuite name='page' time='0'><testcase name='npm run $script'><failure message='failed'/></testcase></testsuite>" \
-        >"$4/TEST-page-$script.xml"
-    done
-    [ "$3" = true ] || exit "$failed"
+    echo "<testsuite name='page' time='0'><testcase name='npm run test'><failure message='failed'/></testcase></testsuite>" \
+      >"$4/TEST-page-test.xml"
+    [ "$3" = true ] || exit 1
     ;;
 esac

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs Spotless, Error Prone with NullAway, ESLint and ShellCheck; README.md says on which files.
+# Runs Spotless, Error Prone with NullAway, svelte-check, ESLint and ShellCheck; README.md says on which files.
 # Needs JAVA_HOME, compiled modules and their target/test.classpath; ./lake test provides them.
 set -eu
 cd "$(dirname -- "$0")/../.."
@@ -92,6 +92,7 @@ fail() { echo "lint failed: $1" >>"$work/failed"; }
 # A pipeline runs both sides at once, and Ctrl-C stops both.
 { error_prone || fail "Error Prone or NullAway"; } >&2 | {
   mvn -B -ntp -q -Pformat spotless:check || fail "formatting. Fix it with: mvn -Pformat spotless:apply"
+  (cd webroot && npm run --silent check) || fail "the types of the web interface. Check them with: npm run check"
   eslint || fail ESLint
   grep -E '\.sh$|^lake$|^\.ci/' "$work/new" | xargs shellcheck || fail ShellCheck
 }
