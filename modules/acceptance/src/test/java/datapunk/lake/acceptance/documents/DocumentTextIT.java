@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The text of documents and attachments, from the import to search and deletion.  */
 @Tag("integrity")
-@Tag("smoke")
 final class DocumentTextIT {
     private static final byte[] INVOICE = PdfWriter.write(
             LocalDate.of(2019, 2, 3),

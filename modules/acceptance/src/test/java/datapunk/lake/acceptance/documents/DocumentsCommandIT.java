@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code documents} with a running lake. */
+@Tag("smoke")
 class DocumentsCommandIT {
     private static final byte[] INVOICE = PdfWriter.write(LocalDate.of(2021, 5, 3), "Invoice", "One saddle");
 
