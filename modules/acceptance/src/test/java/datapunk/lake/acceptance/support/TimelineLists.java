@@ -11,7 +11,7 @@ public record TimelineLists(LakeUnderTest lake) {
         return list(name, "");
     }
 
-    /** Requests a list. @param query further parameters, each beginning with an ampersand */
+    /** Requests a list. Each further parameter in {@code query} begins with an ampersand. */
     public List<JsonObject> list(String name, String query) {
         return new LakeHttp(lake)
                 .json("/api/" + name + "?limit=1000" + query).getJsonArray(name).stream()
