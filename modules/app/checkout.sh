@@ -126,7 +126,7 @@ build() { # build [MAVEN_ARGUMENT…]
   export LAKE_PAGE_JOB=$!
   package modules/app "$@"
   unset LAKE_PAGE_JOB
-  touch "$jar"
+  touch "$jar" "$jar.built" # The second file tells ./lake release that no other Maven run has packed the jar since.
   say "built in $(($(date +%s) - begun)) s"
 }
 

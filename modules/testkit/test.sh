@@ -240,7 +240,7 @@ for word in "$@"; do
     --rebuild) rebuild=yes ;;
     -Dtest | -Dtest=) die "-Dtest needs the name of a test class, as in -Dtest=ArcTest" ;;
     -Dtest=*) selection=${selection:+$selection,}${word#*=} ;;
-    -* | *:* | clean) set -- "$@" "$word" ;;
+    -* | *:* | clean | validate | compile | test-compile | test | package | verify) set -- "$@" "$word" ;;
     *)
       case "$previous" in # Maven's options that take a value
         -[DPTfst] | -pl | -rf | -gs | --projects | --threads | --settings | --define | --activate-profiles) set -- "$@" "$word" ;;

@@ -24,8 +24,12 @@ names_this_commit() { # a commit that changes no source of the jar, such as one 
   "$JAVA_HOME/bin/java" -jar "$jar" --version | grep -qx "Commit ${commit:-unknown}"
 }
 
+packed_by_launcher() { # another Maven run may have left out the web interface or the licences
+  [ -f "$jar.built" ] && ! changed_since "$jar.built" "$jar"
+}
+
 use_build_tools
-if ! built || ! names_this_commit; then
+if ! built || ! packed_by_launcher || ! names_this_commit; then
   build -Prelease
 elif ! up_to_date "$lib/target/bom.json"; then
   say "the jar is up to date; listing its libraries"
