@@ -116,6 +116,11 @@ up_to_date() { # up_to_date FILE: whether it exists, and no source file is newer
 
 built() { up_to_date "$jar"; }
 
+# A build that was killed may leave half a file, and another Maven run may leave out the web interface or the licences.
+# The launcher therefore marks what it has finished, and a file that is newer than its mark is not reused.
+mark_finished() { touch "$1" "$1.finished"; }
+reusable() { up_to_date "$1" && [ -f "$1.finished" ] && ! changed_since "$1.finished" "$1"; }
+
 # shellcheck disable=SC2120
 build() { # build [MAVEN_ARGUMENT…]
   say "building the jar (the first build takes a few minutes)"
@@ -126,7 +131,7 @@ build() { # build [MAVEN_ARGUMENT…]
   export LAKE_PAGE_JOB=$!
   package modules/app "$@"
   unset LAKE_PAGE_JOB
-  touch "$jar" "$jar.built" # The second file tells ./lake release that no other Maven run has packed the jar since.
+  mark_finished "$jar"
   say "built in $(($(date +%s) - begun)) s"
 }
 

@@ -11,12 +11,10 @@ esac
 use_build_tools
 case ${1:-} in web | warming | heavy) sh "$home/webroot/build.sh" packages ;; esac
 built || build
-unfinished=$home/target/bench-unfinished # A build that was killed may leave half a jar.
-if [ -e "$unfinished" ] || ! up_to_date "$home/modules/bench/target/bench.jar"; then
+if ! reusable "$home/modules/bench/target/bench.jar"; then
   say "building the benchmarks"
-  touch "$unfinished"
   package modules/bench
-  rm "$unfinished"
+  mark_finished "$home/modules/bench/target/bench.jar"
 fi
 traces=$home/modules/bench/target/traces/simulator.jar # contains public traces for eviction policies
 case " $* " in

@@ -24,18 +24,14 @@ names_this_commit() { # a commit that changes no source of the jar, such as one 
   "$JAVA_HOME/bin/java" -jar "$jar" --version | grep -qx "Commit ${commit:-unknown}"
 }
 
-packed_by_launcher() { # another Maven run may have left out the web interface or the licences
-  [ -f "$jar.built" ] && ! changed_since "$jar.built" "$jar"
-}
-
 use_build_tools
-if ! built || ! packed_by_launcher || ! names_this_commit; then
+if ! reusable "$jar" || ! names_this_commit; then
   build -Prelease
-elif ! up_to_date "$lib/target/bom.json"; then
+elif ! reusable "$lib/target/bom.json"; then
   say "the jar is up to date; listing its libraries"
   package modules/app -Prelease -Dlake.jar.skip=true
 fi
-touch "$lib/target/bom.json" # Maven keeps the old file if the list is the same.
+mark_finished "$lib/target/bom.json"
 cd "$home" || exit
 version=$("$JAVA_HOME/bin/java" -jar "$jar" --version | sed -n 's/^Datapunk Lake //p')
 name=datapunk-lake-$version
