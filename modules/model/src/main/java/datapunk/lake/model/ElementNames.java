@@ -14,6 +14,9 @@ public final class ElementNames {
     /** How many of these files are named. */
     public static final int MAX_UNRECOGNISED_FILES = 5;
 
+    /** Followed by the code of a kind: how many of these items belong to places instead of the kind's group. */
+    public static final String PLACES = "#places:";
+
     private ElementNames() {}
     /** The names that start with {@link #UNRECOGNISED_FILE}, the largest file first. */
     public static List<String> sortUnrecognisedFiles(Map<String, Long> elements) {
@@ -26,6 +29,9 @@ public final class ElementNames {
 
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
-        return name.startsWith(DECLARED) || name.startsWith(UNRECOGNISED_FILE) || name.equals(UNRECOGNISED_BYTES);
+        return name.startsWith(PLACES)
+                || name.startsWith(DECLARED)
+                || name.startsWith(UNRECOGNISED_FILE)
+                || name.equals(UNRECOGNISED_BYTES);
     }
 }

@@ -200,6 +200,7 @@ public final class DocumentReader implements FormatReader {
         attributes.put("path", Content.alike(content.path()));
         attributes.put("type", text.type());
         attributes.putJson("bytes", Long.toString(size));
+        LocationArchives.mark(content, attributes);
         if (text.isSecret()) {
             attributes.putJson("secret", "true");
         }

@@ -22,6 +22,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.PlaceRecords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -89,7 +90,17 @@ final class ContentSink implements Sink {
     @Override
     public void record(SourceRecord record) {
         long at = ordinal++;
-        boolean leftOut = !without.isEmpty() && without.contains(kind(record));
+        ObservationKind selected = kind(record);
+        if (record instanceof ItemRecord item
+                && PlaceRecords.include(
+                        item.kind(),
+                        item.feed().name(),
+                        item.attributes(),
+                        item.texts().body())) {
+            selected = ObservationKind.PLACE;
+            count(ElementNames.PLACES + item.kind().code());
+        }
+        boolean leftOut = !without.isEmpty() && without.contains(selected);
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {
             skippedObservations.add(record);

@@ -89,7 +89,7 @@ public final class DayTool {
     private JsonObject result() {
         List<String> kinds = arguments.texts("kinds");
         for (String kind : kinds) {
-            if (!view.allowsKind(kind)) {
+            if (!view.allowsSomeOf(kind)) {
                 throw view.forbidden(kind);
             }
         }

@@ -12,6 +12,8 @@ import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.PlaceRecords;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,8 +81,23 @@ public final class LakeView {
                                 .filter(id -> files.containsKey(id.item()))
                                 .isPresent()
                         ? allows(KindGroup.CHATS)
-                        : allowsKind(entry.getString("kind")))
+                        : allowsEntry(entry))
                 .toList();
+    }
+
+    private boolean allowsEntry(JsonObject entry) {
+        String code = entry.getString("kind");
+        ObservationKind kind = ObservationKind.of(code).orElseThrow();
+        boolean isAboutPlaces = entry.getJsonArray("sources", new JsonArray()).stream()
+                .anyMatch(source -> PlaceRecords.includeAll(kind, source.toString()));
+        return isAboutPlaces ? allows(KindGroup.PLACES) : allowsKind(code);
+    }
+
+    /** Whether at least the records of this kind that are about places may be read. */
+    boolean allowsSomeOf(String code) {
+        boolean mayBeAboutPlaces =
+                PlaceRecords.KINDS.stream().anyMatch(kind -> kind.code().equals(code));
+        return allowsKind(code) || (mayBeAboutPlaces && allows(KindGroup.PLACES));
     }
 
     List<String> allowedCodes() {

@@ -3,6 +3,7 @@ package datapunk.lake.mcp.tool;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
@@ -41,6 +42,19 @@ public final class StatisticsTool {
         records.fieldNames().removeIf(kind -> records.getLong(kind) <= 0);
     }
 
+    /** Region events and the like are counted under their own kinds, but only for a key that may read places. */
+    private static void countPlaceRecords(LakeView view, JsonObject records) {
+        boolean hasPlaces = view.allows(KindGroup.PLACES);
+        FeedApi.PlaceCounts counts = view.bus()
+                .ask(FeedApi.PLACE_COUNTS, new FeedApi.CountPlaces(view.owner()), view.request())
+                .await();
+        counts.kinds().forEach((kind, count) -> {
+            if (view.allowsKind(kind) != hasPlaces) {
+                records.put(kind, records.getLong(kind, 0L) + (hasPlaces ? count : -count));
+            }
+        });
+    }
+
     /** Albums belong to photos, and the other memories to places. */
     private static void countMemories(LakeView view, JsonObject summary, JsonObject records) {
         String kind = ObservationKind.MEMORY.code();
@@ -65,6 +79,7 @@ public final class StatisticsTool {
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
         countMemories(view, summary, records);
+        countPlaceRecords(view, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
         if (!view.allows(KindGroup.PLACES)) {

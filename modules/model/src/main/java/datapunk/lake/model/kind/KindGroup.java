@@ -108,8 +108,11 @@ public enum KindGroup {
                 .findAny();
     }
 
-    /** The kind whose group has the records of this kind and source: their own, except that albums go with photos. */
+    /** The kind whose group has the records of this kind and source: their own, except for albums and {@link PlaceRecords}. */
     public static ObservationKind selectAs(ObservationKind kind, String feed) {
+        if (PlaceRecords.includeAll(kind, feed)) {
+            return ObservationKind.PLACE;
+        }
         return TakeoutAlbums.isAlbum(kind, feed) ? ObservationKind.MEDIA : kind;
     }
 

@@ -3,11 +3,13 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.PlaceRecords;
 import datapunk.lake.model.media.TakeoutAlbums;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The kinds of results. Each has a number, and a set of them is a bit mask. */
@@ -40,17 +42,23 @@ public final class Kinds {
     public static final String FILMS = "films";
 
     /** How many numbers there are. */
-    public static final int COUNT = TRIP + 3;
+    public static final int COUNT = TRIP + 3 + PlaceRecords.KINDS.size();
 
     private static final int AUDIO = TRIP + 1;
 
     /** Albums have the kind {@code memory}, but belong to photos. */
     private static final int ALBUM = TRIP + 2;
 
+    /** The first of the numbers for {@link PlaceRecords}, which keep their kinds but belong to places. */
+    private static final int ABOUT_PLACES = TRIP + 3;
+
     private Kinds() {}
 
     /** The code of the kind with a number. */
     public static String code(int number) {
+        if (number >= ABOUT_PLACES) {
+            return PlaceRecords.KINDS.get(number - ABOUT_PLACES).code();
+        }
         if (number == ALBUM) {
             return ObservationKind.MEMORY.code();
         }
@@ -62,6 +70,9 @@ public final class Kinds {
         if (TakeoutAlbums.isAlbum(item.kind(), item.feed())) {
             return ALBUM;
         }
+        if (item.isAboutPlaces()) {
+            return ABOUT_PLACES + PlaceRecords.KINDS.indexOf(item.kind());
+        }
         if (item.isAudio()) {
             return AUDIO;
         }
@@ -70,12 +81,13 @@ public final class Kinds {
 
     /** The kinds of some groups. */
     public static long of(Collection<KindGroup> groups) {
-        long trips = groups.contains(KindGroup.PLACES) ? 1L << TRIP : 0;
+        long aboutPlaces = toMask(IntStream.range(ABOUT_PLACES, COUNT));
+        long places = groups.contains(KindGroup.PLACES) ? (1L << TRIP) | aboutPlaces : 0;
         long albums = groups.contains(KindGroup.PHOTOS) ? 1L << ALBUM : 0;
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)
                 .mapToLong(kind -> mask(ITEMS.indexOf(kind)))
-                .reduce(trips | albums, (a, b) -> a | b);
+                .reduce(places | albums, (a, b) -> a | b);
     }
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
@@ -87,8 +99,12 @@ public final class Kinds {
             return 1L << AUDIO;
         }
         return CODES.contains(code)
-                ? mask(CODES.indexOf(code)) | (code.equals(code(ALBUM)) ? 1L << ALBUM : 0)
+                ? toMask(IntStream.range(0, COUNT).filter(number -> code(number).equals(code)))
                 : of(KindGroup.of(code).stream().toList());
+    }
+
+    private static long toMask(IntStream numbers) {
+        return numbers.mapToLong(number -> 1L << number).sum();
     }
 
     private static long mask(int number) {

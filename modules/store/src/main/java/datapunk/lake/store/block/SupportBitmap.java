@@ -74,6 +74,13 @@ public final class SupportBitmap {
         return rest.cardinality();
     }
 
+    /** The intersection; both must be of the same day. */
+    public SupportBitmap intersect(SupportBitmap other) {
+        var common = (BitSet) bits.clone();
+        common.and(other.bits);
+        return new SupportBitmap(n, common);
+    }
+
     /** The union; both must be of the same day. */
     public SupportBitmap union(SupportBitmap other) {
         var union = (BitSet) bits.clone();

@@ -25,14 +25,19 @@ public final class DayRemoval {
         this.supports = supports;
     }
 
-    /** Removes the readings from these days. @return number of removed observations */
-    public long remove(Collection<Integer> days, Set<UUID> readings) throws SQLException {
+    /** Removes the readings from these days, except for the spared observations. @return number of removed observations */
+    public long remove(Collection<Integer> days, Set<UUID> readings, Map<Integer, SupportBitmap> spared)
+            throws SQLException {
         Map<Integer, Integer> sizes = sizes(days);
         Map<Integer, Map<UUID, Support>> supported = supports.of(sizes);
         Map<Integer, SupportBitmap> remaining = new TreeMap<>();
         sizes.forEach((day, size) -> {
             Map<UUID, Support> left = supported.computeIfAbsent(day, _ -> new TreeMap<>());
-            left.keySet().removeAll(readings);
+            SupportBitmap kept = spared.getOrDefault(day, SupportBitmap.of(size));
+            left.replaceAll((reading, support) -> readings.contains(reading)
+                    ? new Support(support.bitmap().intersect(kept), support.first(), support.last())
+                    : support);
+            left.values().removeIf(support -> support.bitmap().isEmpty());
             remaining.put(day, union(size, left));
         });
         keep(remaining, supported);

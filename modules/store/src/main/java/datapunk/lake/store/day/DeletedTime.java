@@ -5,6 +5,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.media.TakeoutAlbums;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public record DeletedTime(long start, long end, Optional<ZoneId> zone) {
         return switch (kind) {
             case APP_USE -> Feed.isLive(feed) || feed.equals("owntracks");
             case DEVICE_STATE -> Feed.isLive(feed) || feed.equals("owntracks") || feed.equals("overland");
+            case MEMORY -> !TakeoutAlbums.isAlbum(kind, feed);
             default -> KINDS.contains(kind);
         };
     }
@@ -56,6 +58,19 @@ public record DeletedTime(long start, long end, Optional<ZoneId> zone) {
     /** Whether an instant lies in it. */
     public boolean contains(long instant) {
         return instant >= start && instant < end;
+    }
+
+    /** Whether an item of a kind that it {@link #concerns} goes with it. A trip must lose its first and its last day. */
+    public boolean takes(ObservationKind kind, Span span) {
+        if (kind != ObservationKind.MEMORY
+                || span.start().isEmpty()
+                || span.end().isEmpty()) {
+            return takes(span);
+        }
+        long from = span.start().getAsLong();
+        long to = span.end().getAsLong();
+        long margin = Math.min(Fix.DAY, (to - from) / 2);
+        return start <= from + margin && end > to - margin && end - start >= margin;
     }
 
     /** Whether an item goes with it: one that reaches into it, unless it is a neighbour and does so by minutes only. */

@@ -122,7 +122,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
                 row -> {
                     int day = day(row.instant());
                     List<UUID> item = List.of(row.uuid(), row.uuid());
-                    if (time.takes(Span.between(row.instant(), row.instant()))) {
+                    if (time.takes(stream.kind(), Span.between(row.instant(), row.instant()))) {
                         gone.computeIfAbsent(day, _ -> new HashSet<>()).add(item);
                     }
                 });

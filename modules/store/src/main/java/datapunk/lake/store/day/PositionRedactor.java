@@ -9,6 +9,7 @@ import datapunk.lake.model.MapLinks;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.kind.PlaceRecords;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,6 +72,13 @@ public final class PositionRedactor {
             changed = !texts.equals(Texts.NONE);
             texts = Texts.NONE;
             attributes = "{" + entity.group() + "}";
+        }
+        if (PlaceRecords.includeAll(item.kind(), item.feed().name())) {
+            // Of a check-in or a step of a trip, only what the user wrote stays. The rest describes the place.
+            texts = new Texts("", texts.body(), texts.people(), List.of(), texts.media());
+            changed =
+                    !texts.equals(item.texts()) || !members(attributes).keySet().equals(Set.of("positionDeleted"));
+            attributes = "{}";
         }
         Map<String, String> members = members(attributes);
         boolean isPost = item.kind() == ObservationKind.POST;

@@ -36,6 +36,7 @@ public final class FeedVerticle extends VerticleBase {
         bus.answer(FeedApi.HEAD, this::head);
         bus.answer(FeedApi.CHANGES, this::changes);
         bus.answer(FeedApi.CHAT_FILES, this::listChatFiles);
+        bus.answer(FeedApi.PLACE_COUNTS, this::countPlaces);
         bus.answer(FeedApi.DAYS, items::ofDays);
         bus.answer(FeedApi.ITEMS, request -> {
             Runnable answered = request.interactive() ? throttle.asked() : () -> {};
@@ -95,6 +96,15 @@ public final class FeedVerticle extends VerticleBase {
                         request.owner().shard())
                 .map(files -> new FeedApi.ChatFiles(files.stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first))));
+    }
+
+    private Future<FeedApi.PlaceCounts> countPlaces(FeedApi.CountPlaces request) {
+        return queries.list(
+                        "place_counts",
+                        row -> Map.entry(row.getString(0), row.getLong(1)),
+                        request.owner().shard())
+                .map(counts -> new FeedApi.PlaceCounts(
+                        counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
     }
 
     private static String[] codes(Set<ObservationKind> kinds) {

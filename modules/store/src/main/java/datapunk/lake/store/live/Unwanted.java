@@ -3,7 +3,9 @@ package datapunk.lake.store.live;
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.bus.store.live.Delivery;
 import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.PlaceRecords;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
@@ -37,7 +39,7 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
         var kept = new Observations(
                 takes(ObservationKind.FIX) ? List.of() : stated.fixes(),
                 stated.measurements().stream().filter(m -> !takes(m.kind())).toList(),
-                stated.items().stream().filter(item -> !takes(item.kind())).toList());
+                stated.items().stream().filter(item -> !takes(item)).toList());
         var localities = new HashMap<>(whole.localities());
         localities.keySet().retainAll(ObservationWriter.cellsOf(kept));
         return new Delivery(
@@ -51,9 +53,14 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
                 whole.replaces());
     }
 
-    /** The regions that a device has entered and left go with its fixes. */
     private boolean takes(ObservationKind kind) {
-        return kinds.contains(kind) || (kind == ObservationKind.APP_USE && kinds.contains(ObservationKind.FIX));
+        return kinds.contains(kind);
+    }
+
+    private boolean takes(Item item) {
+        boolean isAboutPlaces = PlaceRecords.include(
+                item.kind(), item.feed().name(), item.attributes(), item.texts().body());
+        return takes(isAboutPlaces ? ObservationKind.PLACE : item.kind());
     }
 
     private boolean takes(RejectedMessage rejected) {

@@ -94,7 +94,8 @@ public final class Schema {
             "V079_way_tiles",
             "V080_photo_counts",
             "V081_immich_search",
-            "V082_search_model");
+            "V082_search_model",
+            "V083_place_records");
 
     private Schema() {}
 

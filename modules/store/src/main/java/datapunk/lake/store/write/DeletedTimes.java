@@ -8,6 +8,7 @@ import datapunk.lake.model.table.FixTable;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.PositionRedactor;
+import datapunk.lake.store.deletion.PlaceFiles;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -61,16 +62,24 @@ public record DeletedTimes(List<DeletedTime> times) {
     /** Whether an item loses a location to a period. */
     public static boolean takesLocation(DeletedTime time, Item item) {
         return takes(time, item)
-                && (DeletedTime.concerns(item.kind(), item.feed().name())
-                        || PositionRedactor.redact(item).isPresent());
+                && (isDeletedWhole(item) || PositionRedactor.redact(item).isPresent());
+    }
+
+    private static boolean isDeletedWhole(Item item) {
+        return DeletedTime.concerns(item.kind(), item.feed().name()) || PlaceFiles.include(item);
     }
 
     /** What is deleted whole counts by its stored time. */
     private static boolean takes(DeletedTime time, Item item) {
+        if (PlaceFiles.include(item)) {
+            return PlaceFiles.mentions(item.texts().body(), time);
+        }
         if (FormerPeriod.isIn(item.attributes(), time.start())) {
             return true;
         }
-        return DeletedTime.concerns(item.kind(), item.feed().name()) ? time.takes(item.span()) : time.takes(item);
+        return DeletedTime.concerns(item.kind(), item.feed().name())
+                ? time.takes(item.kind(), item.span())
+                : time.takes(item);
     }
 
     /** The observations that are not deleted; photos and other items of a deleted time lose their position. */
@@ -104,7 +113,7 @@ public record DeletedTimes(List<DeletedTime> times) {
         if (times.stream().noneMatch(deleted -> takes(deleted, item))) {
             return Optional.of(item);
         }
-        return DeletedTime.concerns(item.kind(), item.feed().name())
+        return isDeletedWhole(item)
                 ? Optional.empty()
                 : PositionRedactor.redact(item).or(() -> Optional.of(item));
     }

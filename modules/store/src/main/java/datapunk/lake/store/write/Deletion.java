@@ -22,10 +22,12 @@ import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.ItemRedaction;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.day.MixedStream;
 import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.PlaceFiles;
 import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.deletion.UserZone;
 import datapunk.lake.store.index.PendingFixes;
@@ -116,7 +118,7 @@ final class Deletion {
         Map<String, Long> redacted = new TreeMap<>();
         for (var entry : streams.entrySet()) {
             Stream stream = entry.getKey();
-            if (DeletedTime.concerns(stream.kind(), entry.getValue())) {
+            if (DeletedTime.concerns(stream.kind(), entry.getValue()) || stream.kind() == ObservationKind.DOCUMENT) {
                 remove(stream).forEach((reading, count) -> removed.merge(reading, count, Long::sum));
             } else {
                 var result = new ItemRedaction(connection, shard, stream, change.builder())
@@ -166,7 +168,9 @@ final class Deletion {
         for (DeletedTime part : stream.kind() == ObservationKind.FIX ? time.parts(DAYS_AT_ONCE) : List.of(time)) {
             var pending = new PendingFixes(Map.of());
             StoredDays<?> days = StoredDays.of(connection, shard, stream, change.builder(), pending);
-            var remaining = days.without(part);
+            var remaining = stream.kind() == ObservationKind.DOCUMENT
+                    ? PlaceFiles.findRemaining(new MixedStream(connection, shard, stream), part)
+                    : days.without(part);
             if (!remaining.isEmpty()) {
                 long before = days.known(remaining.keySet()).values().stream()
                         .mapToLong(StoredDays.Known::n)

@@ -44,7 +44,6 @@ final class KindRemoval {
     /** Removes the kinds. The caller keeps off commits and imports. */
     Outcome run() throws SQLException {
         Array meant = statements.uuids(imports());
-        Set<UUID> own = new HashSet<>();
         Set<UUID> all = new HashSet<>();
         try (var s = statements.prepare("kinds_readings", meant, shard, meant, kinds);
                 var found = s.executeQuery()) {
@@ -52,8 +51,6 @@ final class KindRemoval {
                 UUID reading = found.getObject(1, UUID.class);
                 if (found.getBoolean(2)) {
                     reading = split(reading, meant);
-                } else {
-                    own.add(reading);
                 }
                 all.add(reading);
             }
@@ -61,19 +58,16 @@ final class KindRemoval {
         List<UUID> concerned = statements.queryList("kinds_lines", UUID.class, shard, statements.uuids(all));
         statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
         var removal = new ReadingRemoval(connection, shard, change);
-        long removed = 0;
         if (asked.id().isEmpty()) {
             Set<UUID> journals = Set.copyOf(statements.queryList("kinds_journals", UUID.class, shard));
-            own.addAll(journals);
+            all.addAll(journals);
             change.events().forgetKinds(asked.kinds());
             if (asked.kinds().contains(ObservationKind.FIX)) {
                 statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
-                // Of a device, these are the regions that it has entered and left.
-                removed += removal.removeKinds(journals, KindCodes.of(Set.of(ObservationKind.APP_USE)));
-                removal.chooseVersions();
             }
         }
-        removed += removal.removeKinds(own, kinds);
+        long removed = removal.removeKinds(all, kinds);
+        removal.chooseVersions();
         change.builder().erase();
         statements.update("kinds_unwanted", kinds, shard, meant);
         return new Outcome(removed, concerned, change.log());

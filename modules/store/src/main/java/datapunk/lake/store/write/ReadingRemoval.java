@@ -2,9 +2,11 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.day.MixedStream;
 import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
@@ -61,7 +63,7 @@ public final class ReadingRemoval {
             removed += new DayRemoval(
                             days,
                             new Supports(connection, shard, portion.stream().id()))
-                    .remove(portion.days(), readings);
+                    .remove(portion.days(), readings, findSpared(portion, List.of(kinds)));
             change.add(pending);
             streams.add(portion.stream());
             if (portion.stream().live() && portion.stream().kind().isCounter()) {
@@ -82,8 +84,19 @@ public final class ReadingRemoval {
         }
     }
 
+    /** Finds the items of each day that are not meant, where only some items of a stream are about places. */
+    private Map<Integer, SupportBitmap> findSpared(Portion portion, List<String> kinds) throws SQLException {
+        boolean takesPlaces = kinds.contains(ObservationKind.PLACE.code());
+        boolean takesOthers = kinds.contains(portion.stream().kind().code());
+        if (!portion.isMixed() || (takesPlaces && takesOthers)) {
+            return Map.of();
+        }
+        return new MixedStream(connection, shard, portion.stream())
+                .select(portion.days(), _ -> !takesPlaces, !takesOthers);
+    }
+
     /** Some days of a stream. */
-    private record Portion(Stream stream, List<Integer> days) {}
+    private record Portion(Stream stream, List<Integer> days, boolean isMixed) {}
 
     /** The days that the readings support, in portions of about {@link #OBSERVATIONS_AT_ONCE} observations. */
     private List<Portion> portions(Set<UUID> readings, String[] kinds) throws SQLException {
@@ -97,7 +110,7 @@ public final class ReadingRemoval {
                 if (portions.isEmpty()
                         || !portions.getLast().stream().equals(stream)
                         || weight > OBSERVATIONS_AT_ONCE) {
-                    portions.add(new Portion(stream, new ArrayList<>()));
+                    portions.add(new Portion(stream, new ArrayList<>(), found.getBoolean(6)));
                     weight = found.getLong(4);
                 }
                 portions.getLast().days().add(found.getInt(3));

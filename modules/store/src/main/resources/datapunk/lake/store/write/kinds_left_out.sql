@@ -9,7 +9,9 @@ with counted as (
                from unnest(q.kinds) k
                where k <> all (r.without) and (k <> 'activity_sample' or counts -> 'fix' is null))
                + case when 'media' = any (q.kinds) and 'media' = any (r.without)
-                      then stored_albums(r.shard_key, r.id) else 0 end) as n
+                      then stored_albums(r.shard_key, r.id) else 0 end
+               + case when 'place' = any (q.kinds) and 'place' = any (r.without)
+                      then (select coalesce(sum(n), 0) from stored_place_items(r.shard_key, array[r.id])) else 0 end) as n
     from (select ?::text[] as kinds) q, reading r, selected_counts(r.observations, r.elements) counts
     where r.shard_key = ? and r.id = any (?)
 ), noted as (

@@ -9,6 +9,8 @@ where r.shard_key = ?
   and exists (select from unnest(?::text[]) k
               where selected_counts(r.observations, r.elements) -> k is not null
                 -- Releases up to 0fbe4160 kept the albums when they left out photos.
-                and (k <> all (r.without) or k = 'media' and stored_albums(r.shard_key, r.id) > 0))
+                and (k <> all (r.without) or k = 'media' and stored_albums(r.shard_key, r.id) > 0
+                     -- Releases up to 16f13d96 kept region events and the like when they left out places.
+                     or k = 'place' and exists (select from stored_place_items(r.shard_key, array[r.id]))))
 order by r.id
 for update of r

@@ -4,7 +4,8 @@ select s.stream, t.kind, s.day,
                 (select sum(b.n) from series b where b.shard_key = s.shard_key and b.stream = s.stream and b.day = s.day),
                 (select d.n from item_day d where d.shard_key = s.shard_key and d.stream = s.stream and d.day = s.day),
                 0) as n,
-       t.feed
+       t.feed, is_mixed_stream(t.kind, t.feed)
 from (select distinct shard_key, stream, day from support where shard_key = ? and reading_id = any (?)) s
-join stream t on t.shard_key = s.shard_key and t.id = s.stream and selected_kind(t.kind, t.feed) = any (?)
+join stream t on t.shard_key = s.shard_key and t.id = s.stream
+    and array[selected_kind(t.kind, t.feed), case when is_mixed_stream(t.kind, t.feed) then 'place' end] && ?::text[]
 order by s.stream, s.day

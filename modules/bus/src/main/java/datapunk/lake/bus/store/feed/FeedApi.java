@@ -43,6 +43,9 @@ public final class FeedApi {
     /** Returns the items that keys read as chats: those that came only with a chat export, except for photos. */
     public static final Call<ReadChatFiles, ChatFiles> CHAT_FILES = new Call<>("store.feed.chatfiles", DEADLINE);
 
+    /** Counts the items that belong to places although their kinds do not. */
+    public static final Call<CountPlaces, PlaceCounts> PLACE_COUNTS = new Call<>("store.feed.placecounts", DEADLINE);
+
     /** Updates rows of {@code document_text}, and puts the items whose text has changed into the feed again. */
     public static final Call<StoreTexts, Done> STORE_TEXTS = new Call<>("store.feed.texts", Duration.ofMinutes(5));
 
@@ -57,6 +60,16 @@ public final class FeedApi {
     /** The code of each file's own kind, by the ID of its item. */
     public record ChatFiles(Map<UUID, String> kinds) implements BusMessage {
         public ChatFiles {
+            kinds = Map.copyOf(kinds);
+        }
+    }
+
+    /** Requests the numbers of an account's items about places. */
+    public record CountPlaces(Owner owner) implements BusMessage {}
+
+    /** Numbers of items by the code of their kind. */
+    public record PlaceCounts(Map<String, Long> kinds) implements BusMessage {
+        public PlaceCounts {
             kinds = Map.copyOf(kinds);
         }
     }

@@ -36,6 +36,11 @@ public record FeedItem(
     /** The position is unknown. */
     public static final long NO_CELL = -1;
 
+    /** Whether it belongs to places although its kind does not. This is known only if its texts were requested. */
+    public boolean isAboutPlaces() {
+        return tags.envelope().containsKey("places");
+    }
+
     /** Counts the characters of its texts and files. */
     public long countChars() {
         return texts.length()
