@@ -133,6 +133,25 @@ public final class EntryQuestions {
         }
     }
 
+    /** The IDs of the activities with a guessed time zone that the days of a period leave out as {@code copies}. */
+    public record ActivityCopies(Owner owner, Period period, String zone) implements Question {
+        @Override
+        public Scope scope() {
+            return Scope.of(
+                    Period.ALWAYS,
+                    Set.of(
+                            ObservationKind.WEB_VISIT,
+                            ObservationKind.SEARCH,
+                            ObservationKind.WATCH,
+                            ObservationKind.APP_USE));
+        }
+
+        @Override
+        public String words() {
+            return "copies of activities, " + period.words();
+        }
+    }
+
     /** All that sources state of an entry. @param id as {@code /api/entries} gives it for this time zone */
     public record Entry(Owner owner, String id, String zone) implements Question {
         @Override

@@ -23,10 +23,15 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
@@ -48,6 +53,7 @@ final class ActivityScan {
     /** The large sources whose records are never copies at a wrong time, which saves reading that for each. */
     private static final List<String> EXACT_SOURCES = List.of("spotify", "lastfm");
 
+    private static final long QUARTER_HOUR = 900_000;
     private static final int THREADS = 2;
 
     /** Runs one task on the calling thread, and each further one on a new thread. */
@@ -190,7 +196,32 @@ final class ActivityScan {
         return isShown.test(origin);
     }
 
-    private void merge(Period batch) {
+    /** Asks the store only if an ID recurs within a day after whole quarters of an hour, as zones differ by those. */
+    private void removeAmbiguousCopies() throws IOException {
+        record Phase(UUID id, long remainder) {}
+        Map<Phase, Long> previous = new HashMap<>();
+        var suspects = new LongSummaryStatistics();
+        entries.sort(Comparator.comparingLong(Entry::start));
+        for (Entry entry : entries) {
+            Long before = previous.put(new Phase(entry.id(), entry.start() % QUARTER_HOUR), entry.start());
+            if (before != null && before < entry.start() && entry.start() - before < Fix.DAY) {
+                suspects.accept(before);
+                suspects.accept(entry.start());
+            }
+        }
+        if (suspects.getCount() > 0) {
+            var question = new EntryQuestions.ActivityCopies(
+                    data.asker().owner(),
+                    new Period(suspects.getMin(), suspects.getMax() + 1),
+                    data.asker().zone().getId());
+            Set<Object> found =
+                    data.readForIndex(question).getJsonArray("copies").stream().collect(Collectors.toSet());
+            entries.removeIf(entry -> found.contains(new ItemId(entry.start(), entry.id()).text()));
+        }
+    }
+
+    private void merge(Period batch) throws IOException {
+        removeAmbiguousCopies();
         List<List<Activity>> merged = new ArrayList<>();
         for (List<Entry> same : EntryMerger.merge(entries.stream().distinct().toList())) {
             merged.add(same.stream()

@@ -15,9 +15,12 @@ import datapunk.lake.store.query.scan.DayKey;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.SeriesScan;
 import datapunk.lake.store.query.scan.StoredPart;
+import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** One page of the points or measurements of a stream. */
 final class BlockPage {
@@ -124,6 +127,7 @@ final class BlockPage {
         var days = parts.stream()
                 .map(part -> new SeriesScan.SourceDay<>(feed.name(), part.key().day(), part))
                 .toList();
+        Map<Interval, Double> corrected = readCorrectedTotals(parts);
         SeriesScan.visit(snapshot, days, day -> {
             MeasurementTable table = day.content();
             for (int row = 0; row < table.size(); row++) {
@@ -135,6 +139,10 @@ final class BlockPage {
                         table.value(row),
                         table.devices()[row],
                         0);
+                Double total = corrected.get(new Interval(next.time(), next.interval(), table.devices()[row]));
+                if (total != null && Double.compare(total, next.value()) != 0) {
+                    continue;
+                }
                 Observation before =
                         allVersions || records.isEmpty() ? asked.after().orElse(null) : records.getLast();
                 if (period.contains(next.time())
@@ -143,5 +151,21 @@ final class BlockPage {
                 }
             }
         });
+    }
+
+    private record Interval(long start, int length, long device) {}
+
+    /** The counts that replace all others of their interval. An export of all versions has them among its edits. */
+    private Map<Interval, Double> readCorrectedTotals(List<StoredPart> parts) {
+        Map<Interval, Double> totals = new HashMap<>();
+        if (!allVersions && stream.kind().isCounter() && Feed.isLive(stream.feed())) {
+            var days = parts.stream().mapToInt(part -> part.key().day()).summaryStatistics();
+            for (Row row : snapshot.rows("lowered_totals", stream.kind().code(), days.getMin(), days.getMax())) {
+                if (row.getString(0).equals(stream.feed())) {
+                    totals.put(new Interval(row.getLong(1), row.getInteger(2), row.getLong(3)), row.getDouble(4));
+                }
+            }
+        }
+        return totals;
     }
 }

@@ -9,6 +9,7 @@ import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.store.query.entry.PeriodAppointments;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
@@ -58,7 +59,12 @@ final class ItemPage {
                 after,
                 asked.versions() != ExportApi.Versions.SHOWN));
         if (keys.equals(TIMELESS)) {
+            boolean isByOccurrence = asked.stream().kind() == ObservationKind.EVENT
+                    && !asked.period().always();
+            List<UUID> appointments = isByOccurrence ? PeriodAppointments.select(snapshot, asked.period()) : List.of();
             values.add(asked.period().always());
+            values.add(appointments.toArray(UUID[]::new));
+            values.add(!isByOccurrence);
         }
         return snapshot.beginText(sql, values.toArray()).get().stream()
                 .<Observation>map(row -> item(row, feed, asked.stream().kind()))

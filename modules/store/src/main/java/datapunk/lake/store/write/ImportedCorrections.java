@@ -5,6 +5,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.timeline.TimelineConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,6 +33,17 @@ final class ImportedCorrections {
                 skipped.add("The export and this account disagree on whether the device " + device.id()
                         + " is yours. The account's setting was kept.");
             }
+        }
+        for (ExportedEdits.CorrectedTotal total : edits.totals()) {
+            statements.update(
+                    "exported_total",
+                    shard,
+                    Stream.of(total.feed(), total.kind()).id(),
+                    day(total.start()),
+                    total.start(),
+                    total.length(),
+                    total.device(),
+                    total.value());
         }
         List<Correction> added = new ArrayList<>();
         for (ExportedEdits.MadeCorrection made : edits.corrections()) {

@@ -23,6 +23,13 @@ with edits as (
                  'carried', carried, 'spared', spared, 'context', context, 'attachments', attachments, 'version', version))
         where value not in ('null', 'false', '[]')) s
     where shard_key = $1
+    union all
+    select concat_ws(' ', '4', o.stream, o.start, o.length, o.device),
+           json_build_object('type', 'corrected-total', 'kind', s.kind, 'source', s.feed, 'time_ms', o.start,
+                             'length_ms', o.length, 'device', o.device::text, 'value', o.value)
+    from lowered_total o
+    join stream s on s.shard_key = $1 and s.id = o.stream
+    where o.shard_key = $1
 ), sized as (
     select key, line::text,
            sum(octet_length(line::text)) over (order by key rows between unbounded preceding and 1 preceding) as bytes_before

@@ -1,6 +1,7 @@
 -- About 4 MB of items. Inserted: the table, and the query of the items after the previous page.
 -- $2: stream; $3, $4: period; $5: ID of the previous item; $6: whether all versions are wanted;
--- $7, only for items without a time in their key: whether the period is all time.
+-- Only for items without a time in their key: $7: whether the period is all time; $8: the IDs of its appointments;
+-- $9: whether items are selected by their start instead.
 with candidates as materialized (
     select t, id,
            sum(coalesce(octet_length(body), 0) + 4 * coalesce(pg_column_size(attributes), 0)

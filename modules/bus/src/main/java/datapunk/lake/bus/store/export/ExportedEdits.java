@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.removal.MarkScope;
 import datapunk.lake.model.CleanJson;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
@@ -22,7 +23,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The edits of an export, for an account that imports them. */
-public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorrection> corrections, List<Mark> marks)
+public record ExportedEdits(
+        Owner owner,
+        List<LiveSource> devices,
+        List<MadeCorrection> corrections,
+        List<Mark> marks,
+        List<CorrectedTotal> totals)
         implements BusMessage {
     /** A live device, which may be somebody else's. */
     public record LiveSource(String id, String name, boolean own) {}
@@ -48,6 +54,9 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
             Instant made,
             MarkScope scope) {}
 
+    /** The count that applies to an interval, although its device had sent a larger one. Times are in milliseconds. */
+    public record CorrectedTotal(ObservationKind kind, Feed feed, long start, int length, long device, double value) {}
+
     /** What was not imported, as sentences. */
     public record Skipped(List<String> sentences) implements BusMessage {}
 
@@ -56,6 +65,7 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
         List<LiveSource> devices = new ArrayList<>();
         List<MadeCorrection> corrections = new ArrayList<>();
         List<Mark> marks = new ArrayList<>();
+        List<CorrectedTotal> totals = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 var json = new JsonObject(lines.get(i));
@@ -64,6 +74,7 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
                         devices.add(new LiveSource(
                                 text(json, "id"), text(json, "name"), field(json, "own", Boolean.class)));
                     case "correction" -> corrections.add(correction(json));
+                    case "corrected-total" -> totals.add(parseTotal(json));
                     case "hidden-item" -> marks.add(mark(json, false));
                     case "deleted-item" -> marks.add(mark(json, true));
                     default -> throw new IllegalArgumentException("type");
@@ -75,7 +86,8 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
                         .exception();
             }
         }
-        return new ExportedEdits(owner, List.copyOf(devices), List.copyOf(corrections), List.copyOf(marks));
+        return new ExportedEdits(
+                owner, List.copyOf(devices), List.copyOf(corrections), List.copyOf(marks), List.copyOf(totals));
     }
 
     private static MadeCorrection correction(JsonObject json) {
@@ -112,6 +124,18 @@ public record ExportedEdits(Owner owner, List<LiveSource> devices, List<MadeCorr
                 deleted,
                 made(json),
                 MarkScope.parse(json.containsKey("scope") ? field(json, "scope", JsonObject.class) : new JsonObject()));
+    }
+
+    private static CorrectedTotal parseTotal(JsonObject json) {
+        return new CorrectedTotal(
+                ObservationKind.of(text(json, "kind"))
+                        .filter(ObservationKind::isCounter)
+                        .orElseThrow(IllegalArgumentException::new),
+                Feed.measured(text(json, "source")),
+                field(json, "time_ms", Number.class).longValue(),
+                field(json, "length_ms", Integer.class),
+                Long.parseLong(text(json, "device")),
+                field(json, "value", Number.class).doubleValue());
     }
 
     private static Instant made(JsonObject json) {

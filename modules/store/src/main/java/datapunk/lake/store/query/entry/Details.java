@@ -244,7 +244,7 @@ record Details(
         }
     }
 
-    private static List<Long> alternatives(JsonObject attributes) {
+    static List<Long> alternatives(JsonObject attributes) {
         try {
             return attributes.getValue("timeAlternatives") instanceof JsonArray times
                     ? times.stream()

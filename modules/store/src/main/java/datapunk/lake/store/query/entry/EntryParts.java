@@ -15,6 +15,7 @@ public final class EntryParts {
                 .map(PhotoGroup::items)
                 .or(() -> Things.find(snapshot, id, viewer))
                 .map(items -> items.stream().map(Told::storedId).toList())
+                .map(items -> AmbiguousCopies.addTo(snapshot, items, viewer))
                 .orElse(List.of(id));
     }
 }

@@ -15,21 +15,19 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What happened in some time, each thing with all that states it. */
 final class Things {
     /** A wall-clock time, or a time with an ambiguous zone, may be stored this much earlier or later, milliseconds. */
-    private static final long CONTEXT = 17 * 3_600_000L;
+    static final long CONTEXT = 17 * 3_600_000L;
 
     private static final List<String> KINDS = ObservationKind.ENTRIES.stream()
             .filter(kind -> kind != ObservationKind.EVENT && kind != ObservationKind.MEDIA)
@@ -42,8 +40,6 @@ final class Things {
             .thenComparingInt(told ->
                     told.details().chat().map(Details.ChatPosition::position).orElse(0))
             .thenComparing(told -> told.entry().id());
-
-    private record Occurrence(UUID id, long start) {}
 
     private Things() {}
 
@@ -193,45 +189,17 @@ final class Things {
         return all;
     }
 
-    /**
-     * Drops the records whose zone was guessed if another export has them at an instant that they can also mean. One
-     * match among many may be chance, so a third of the records with that zone name must match.
-     */
     private static void removeAmbiguousCopies(List<Told> all) {
-        Map<List<Long>, List<Told>> byZoneName = all.stream()
-                .filter(told -> !told.details().alternatives().isEmpty())
-                .collect(Collectors.groupingBy(Things::shifts));
-        if (byZoneName.isEmpty()) {
+        if (all.stream().allMatch(told -> told.details().alternatives().isEmpty())) {
             return;
         }
-        Map<Occurrence, Told> others = new HashMap<>();
-        all.forEach(told ->
-                others.put(new Occurrence(told.entry().id(), told.entry().start()), told));
-        Set<Told> copies = new HashSet<>();
-        byZoneName.forEach((shifts, guessed) -> {
-            for (long shift : shifts) {
-                List<Told> matched = guessed.stream()
-                        .filter(told -> {
-                            Told twin = others.get(new Occurrence(
-                                    told.entry().id(), told.entry().start() + shift));
-                            return twin != null
-                                    && !shifts(twin).equals(shifts)
-                                    && !shifts(twin).contains(-shift);
-                        })
-                        .toList();
-                if (3 * matched.size() >= guessed.size()) {
-                    copies.addAll(matched);
-                }
-            }
-        });
-        all.removeIf(copies::contains);
-    }
-
-    /** How far the other meanings of its time are from the guess, milliseconds. */
-    private static List<Long> shifts(Told told) {
-        return told.details().alternatives().stream()
-                .map(other -> other - told.entry().start())
-                .toList();
+        Function<Told, ItemId> identify =
+                told -> new ItemId(told.entry().start(), told.entry().id());
+        Map<ItemId, List<Long>> alternatives = new HashMap<>();
+        all.forEach(
+                told -> alternatives.put(identify.apply(told), told.details().alternatives()));
+        Set<ItemId> copies = AmbiguousCopies.match(alternatives).keySet();
+        all.removeIf(told -> copies.contains(identify.apply(told)));
     }
 
     private static Period widened(Period period) {
