@@ -143,10 +143,15 @@ final class ChatFilesIT {
                 archives.writeMixed());
         lake.awaitEnd(lake.client.startImport(files, List.of("chats"), Map.of()));
 
-        List<String> others =
-                List.of("1-x.jpg", "11_22_33_n.jpg", "list.txt", "messages.html", "photo_1@03-05-2021_11-12-00.jpg");
+        List<String> others = List.of(
+                "1-x.jpg",
+                "11_22_33_n.jpg",
+                "lease.txt",
+                "list.txt",
+                "messages.html",
+                "photo_1@03-05-2021_11-12-00.jpg");
         assertEquals(Stream.concat(IPHONE.stream(), others.stream()).sorted().toList(), listFiles("1", "exclusive"));
-        assertEquals(List.of("lease.txt", "own-photo.jpg"), listFiles("1", "not exclusive"));
+        assertEquals(List.of("own-photo.jpg"), listFiles("1", "not exclusive"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import datapunk.lake.model.program.CommandName;
 import datapunk.lake.recovery.restore.RecoveryTarget;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -92,6 +93,12 @@ final class RestoreCommand implements Callable<Integer> {
                     config.storage().cluster().isPresent()
                             ? "The lake is running. Stop it on every host first: sudo systemctl stop lake-cluster-lake"
                             : "The lake is running. Stop it before restoring a backup: " + CommandName.with("stop"));
+        }
+        boolean isManaged =
+                config.databaseUrl().isEmpty() && config.storage().cluster().isEmpty();
+        boolean createsFiles = !list || !Files.exists(config.data().resolve("logs"));
+        if (isManaged && createsFiles) {
+            RootRestoreCheck.require(config.data());
         }
         Terminal out = options.terminal();
         var backups = new LakeBackups(

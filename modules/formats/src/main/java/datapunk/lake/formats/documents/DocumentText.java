@@ -56,10 +56,25 @@ public record DocumentText(String type, String text, boolean isSecret) {
         if (!page && SecretFile.isSecret(bytes)) {
             return new DocumentText(type, "", true);
         }
-        String text = page
-                ? Jsoup.parse(new ByteArrayInputStream(bytes), null, "").text()
-                : decoded(bytes, plain.read() >= 0);
+        String text = page ? readPage(bytes) : removePasswords(type, decoded(bytes, plain.read() >= 0));
         return new DocumentText(type, cut(text), false);
+    }
+
+    /** Latin-1 keeps the bytes as they are, so that the parser can still detect their encoding. */
+    private static String readPage(byte[] bytes) throws IOException {
+        String markup = PasswordMarkup.remove(new String(bytes, StandardCharsets.ISO_8859_1));
+        return Jsoup.parse(new ByteArrayInputStream(markup.getBytes(StandardCharsets.ISO_8859_1)), null, "")
+                .text();
+    }
+
+    /** The tables of RTF are not parsed here. Its text is extracted after the import. */
+    private static String removePasswords(String type, String text) {
+        return switch (type) {
+            case "application/json" -> text;
+            case "application/xml" -> PasswordMarkup.remove(text);
+            case "application/rtf" -> PasswordTables.mentionsPasswords(text) ? "" : text;
+            default -> PasswordTables.remove(text);
+        };
     }
 
     private static boolean looksLikeText(ContentHead head) {

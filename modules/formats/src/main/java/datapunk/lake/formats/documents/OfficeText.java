@@ -20,8 +20,8 @@ final class OfficeText {
             "xl/", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
             "ppt/", "application/vnd.openxmlformats-officedocument.presentationml.presentation");
 
-    private static final Set<String> LINES = Set.of(
-            "/w:p", "/text:p", "/text:h", "/a:p", "/si", "/p", "/h1", "/h2", "/h3", "/li", "w:br/", "w:tab/", "br/");
+    private static final Set<String> LINES =
+            Set.of("/w:p", "/text:p", "/text:h", "/a:p", "/si", "/p", "/h1", "/h2", "/h3", "/li", "w:br/", "br/");
 
     private OfficeText() {}
 
@@ -38,7 +38,7 @@ final class OfficeText {
                     type = new String(zip.readNBytes(100), StandardCharsets.US_ASCII).strip();
                 } else if (isText(name)) {
                     type = MICROSOFT.getOrDefault(name.substring(0, name.indexOf('/') + 1), type);
-                    add(new String(zip.readNBytes(PART_BYTES), StandardCharsets.UTF_8), text);
+                    add(PasswordMarkup.remove(new String(zip.readNBytes(PART_BYTES), StandardCharsets.UTF_8)), text);
                 }
                 if (text.length() >= DocumentText.LONGEST || ++parts == MOST_PARTS) {
                     break;
@@ -47,7 +47,11 @@ final class OfficeText {
         } catch (IllegalArgumentException | ZipException | EOFException e) {
             // Its names or its packing are odd, or it is cut: what was found before is kept.
         }
-        return new DocumentText(type, DocumentText.cut(text.toString()), false);
+        String found = text.toString();
+        // A workbook's strings do not say which sheet they are in. The other sheets are extracted after the import.
+        boolean mayHavePasswords =
+                type.equals(MICROSOFT.get("xl/")) && found.lines().anyMatch(PasswordTables::mayBeName);
+        return new DocumentText(type, mayHavePasswords ? "" : DocumentText.cut(PasswordTables.remove(found)), false);
     }
 
     private static boolean isText(String name) {
@@ -71,6 +75,8 @@ final class OfficeText {
             }
             if (LINES.contains(xml.substring(tag + 1, Math.min(close, tag + 10))) && !text.isEmpty()) {
                 text.append('\n');
+            } else if (xml.startsWith("<w:tab/>", tag) || xml.startsWith("<text:tab/>", tag)) {
+                text.append('\t');
             }
             from = close + 1;
         }

@@ -56,8 +56,14 @@ public final class SecretFile {
     }
 
     private static boolean isTableOfPasswords(CsvHead table) {
-        return !table.rows().isEmpty()
-                && table.rows().getFirst().size() > 1
-                && SecretColumns.isIn(table.rows().getFirst());
+        List<List<String>> rows = table.rows();
+        if (rows.isEmpty() || rows.getFirst().size() < 2) {
+            return false;
+        }
+        // A spreadsheet program saves title rows with as many cells as the header below them.
+        return SecretColumns.isIn(rows.getFirst())
+                || rows.stream()
+                        .takeWhile(row -> row.size() == rows.getFirst().size())
+                        .anyMatch(row -> PasswordTables.isHeader(PasswordTables.clean(row.stream())));
     }
 }

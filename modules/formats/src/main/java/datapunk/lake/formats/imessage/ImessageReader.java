@@ -33,6 +33,11 @@ public final class ImessageReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
     public FormatDescription description() {
         return new FormatDescription(
                 "iMessage",

@@ -116,13 +116,24 @@ final class ContentSink implements Sink {
             return;
         }
         if (leftOut) {
-            rejects.add(new RejectedRecord(at, StoreWriteApi.LEFT_OUT, "", 0, ""));
-            weight++;
+            String attachments = describeAttachments(record);
+            rejects.add(new RejectedRecord(at, StoreWriteApi.LEFT_OUT, attachments, 0, ""));
+            weight += 1 + attachments.length() / CHARACTERS_PER_RECORD;
         } else {
             records.add(record);
             weight += weight(record);
         }
         flushIfFull();
+    }
+
+    /** The attributes of a chat message with files, which stay private although the message is left out. */
+    private static String describeAttachments(SourceRecord record) {
+        if (record instanceof ItemRecord item
+                && item.kind().isInConversation()
+                && item.attributes().contains("\"attachments\"")) {
+            return item.attributes();
+        }
+        return "";
     }
 
     private void countIfRepeated(PositionRecord fix) {

@@ -110,4 +110,9 @@ record DocumentRow(
                 .put("recognised", scans.recognised())
                 .put("languages", scans.languages());
     }
+
+    /** The same row without the lists of passwords that an earlier version has stored. */
+    DocumentRow withoutPasswords() {
+        return new DocumentRow(id, type, bytes, limit, content, PageCollector.filterStored(type, extraction), scans);
+    }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.formats.documents.PasswordMarkup;
 import datapunk.lake.formats.xlsx.SheetTexts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,7 +117,10 @@ final class OfficeExtractor {
         for (String name : names) {
             byte[] xml = readBytes(zip, name, left);
             left -= xml.length;
-            addXml(new String(xml, StandardCharsets.UTF_8), name.startsWith("word/") || name.startsWith("ppt/"));
+            String whole = new String(xml, StandardCharsets.UTF_8);
+            String kept = isSpreadsheet ? whole : PasswordMarkup.remove(whole);
+            pages.noteSecretsIf(kept.length() < whole.length());
+            addXml(kept, name.startsWith("word/") || name.startsWith("ppt/"));
             pages.add(name.startsWith("ppt/") ? "\f" : "\n\n").cutIf(left == 0);
         }
         return !names.isEmpty();

@@ -2,6 +2,7 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.formats.documents.PasswordTables;
 import datapunk.lake.formats.documents.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -19,6 +20,7 @@ final class PageCollector {
     private int spaces;
     private int lines;
     private boolean truncated;
+    private boolean lacksSecrets;
 
     PageCollector(int limit) {
         this.limit = limit;
@@ -101,14 +103,34 @@ final class PageCollector {
         return this;
     }
 
-    /** Leaves out the pages that hold keys, and the sheets that list passwords. */
+    /** Notes whether secrets were left out of what was added. */
+    void noteSecretsIf(boolean wereLeftOut) {
+        lacksSecrets |= wereLeftOut;
+    }
+
+    /** Applies the current rules for lists of passwords to a stored text. */
+    static Extraction filterStored(FileType type, Extraction stored) {
+        List<String> kept = removeSecrets(type, stored.splitPages());
+        if (kept.equals(stored.splitPages())) {
+            return stored;
+        }
+        boolean hasText = !kept.stream().allMatch(String::isBlank);
+        return stored.withPages(hasText ? stored.state() : TextState.SECRET, kept, hasText);
+    }
+
+    private static List<String> removeSecrets(FileType type, List<String> pages) {
+        return pages.stream()
+                .map(page -> isSecret(type, page) ? "" : PasswordTables.remove(page))
+                .toList();
+    }
+
+    /** Leaves out the pages that hold keys, and the sheets and tables that list passwords. */
     Extraction finish(FileType type, @Nullable Instant created) {
         boolean hasPages = breaks > 0 && type != FileType.WORD && type != FileType.TEXT;
         String all = hasPages ? text.toString() : text.toString().replace('\f', '\n');
         List<String> pages = List.of((all.endsWith("\f") ? all.substring(0, all.length() - 1) : all).split("\f", -1));
-        List<String> kept =
-                pages.stream().map(page -> isSecret(type, page) ? "" : page).toList();
-        boolean hasSecrets = !kept.equals(pages);
+        List<String> kept = removeSecrets(type, pages);
+        boolean hasSecrets = lacksSecrets || !kept.equals(pages);
         boolean hasText = !kept.stream().allMatch(String::isBlank);
         TextState state = hasText ? TextState.READY : hasSecrets ? TextState.SECRET : TextState.EMPTY;
         return new Extraction(
@@ -121,7 +143,7 @@ final class PageCollector {
 
     private static boolean isSecret(FileType type, String page) {
         return type == FileType.SPREADSHEET
-                ? SecretFile.isSecret(page.getBytes(StandardCharsets.UTF_8))
+                ? PasswordTables.isInSheet(page) || SecretFile.isSecret(page.getBytes(StandardCharsets.UTF_8))
                 : SecretFile.hasKeys(page);
     }
 }

@@ -83,7 +83,7 @@ final class TextBatch {
                             DocumentRow::readId,
                             owner.shard(),
                             mask(List.of()).version());
-            outdated.forEach(id -> load(id).ifPresent(this::add));
+            outdated.forEach(id -> load(id).map(DocumentRow::withoutPasswords).ifPresent(this::add));
             flush();
         } while (!outdated.isEmpty());
     }

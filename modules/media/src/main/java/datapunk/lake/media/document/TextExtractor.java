@@ -46,6 +46,9 @@ record TextExtractor(DocumentTools tools) {
         if (start.startsWith("PK\3\4")) {
             return OfficeProcess.extract(folder, type, limit, tools.timeLimit());
         }
+        if (start.startsWith("{\\rtf")) {
+            RichTextCells.separate(file);
+        }
         if (start.startsWith(OLE) || start.startsWith("{\\rtf")) {
             return readLegacy(folder, start.startsWith(OLE) ? type : FileType.WORD, limit);
         }

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.documents.DocumentText;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,6 +104,78 @@ class TextExtractorTest {
         assertEquals(
                 Extraction.withoutText(TextState.SECRET),
                 extract(FileType.SPREADSHEET, "site,password\nshop,hunter\n"));
+    }
+
+    private static String table(String table, String row, String cell, String text) {
+        var xml = new StringBuilder("<%1$s>Before</%1$s><%2$s>".formatted(text, table));
+        for (String line : List.of("Logins;2024", "Shop;Who;Pass|word", "Private", "bank;ada;hunter", ";;hunter")) {
+            xml.append("<%s>".formatted(row));
+            for (String value : line.split(";", -1)) {
+                String runs = value.replace("|", "</%1$s><%1$s>".formatted(text));
+                xml.append("<%1$s><%2$s>%3$s</%2$s></%1$s>".formatted(cell, text, runs));
+            }
+            xml.append("</%s>".formatted(row));
+        }
+        return xml + "</%2$s><%1$s>After</%1$s>".formatted(text, table);
+    }
+
+    private static String readAtImport(String content) throws IOException {
+        byte[] bytes = content.getBytes(ISO_8859_1);
+        return DocumentText.read(new ContentHead(bytes), new ByteArrayInputStream(bytes))
+                .text();
+    }
+
+    @Test
+    void aTableOfPasswordsIsLeftOutOfEveryKindOfDocument() throws IOException {
+        String open = table("table:table", "table:table-row", "table:table-cell", "text:span");
+        String page = "<html>" + table("table", "tr", "td", "b");
+        for (String file : List.of(
+                zip("word/document.xml", table("w:tbl", "w:tr", "w:tc", "w:t")),
+                zip("ppt/slides/slide1.xml", table("a:tbl", "a:tr", "a:tc", "a:t")),
+                zip("content.xml", open),
+                zip("one.xhtml", page),
+                page,
+                "Before\n\n| Site | **Password** |\n|---|---|\n| bank | hunter |\n\nAfter",
+                "Before\nDienst;Kennwort\nPrivat\nbank;hunter\nAfter")) {
+            for (String text : List.of(
+                    readAtImport(file),
+                    String.valueOf(extract(FileType.WORD, file).text()))) {
+                assertTrue(text.contains("Before") && text.contains("After") && !text.contains("hunter"), text);
+            }
+        }
+        assertEquals(
+                List.of("", "After"),
+                extract(FileType.SPREADSHEET, zip("content.xml", open)).splitPages());
+        assertEquals("", readAtImport(zip("xl/sharedStrings.xml", "<si>Logins</si><si>Password</si><si>hunter</si>")));
+    }
+
+    @Test
+    void aTableOfPasswordsIsLeftOutOfRichText() throws IOException {
+        String row = "\\trowd\\cellx900\\cellx1800\\intbl %s\\cell %s\\cell\\row ";
+        String file = "{\\rtf1\\ansi Before\\par " + row.formatted("Site", "Password") + row.formatted("bank", "hunter")
+                + "\\pard After\\par}";
+        String text = readAtImport(file) + extract(FileType.WORD, file).text();
+        assertTrue(text.contains("Before") && text.contains("After") && !text.contains("hunter"), text);
+    }
+
+    @Test
+    void aStoredTableOfPasswordsIsRemoved() {
+        var stored = new Extraction(TextState.READY, "Logins\nSite  Password\nbank  hunter\nAfter", 1, false, null);
+        assertEquals(
+                "Logins\n•••\nAfter",
+                PageCollector.filterStored(FileType.WORD, stored).text());
+        assertEquals(
+                new Extraction(TextState.SECRET, "", 1, false, null),
+                PageCollector.filterStored(FileType.SPREADSHEET, stored));
+    }
+
+    @Test
+    void aTableThatOnlyMentionsPasswordsStays() {
+        String sheet = "Task  Cost\nReset the password  0\n1Password  36\nPW  12\nRent  900";
+        for (FileType type : List.of(FileType.SPREADSHEET, FileType.PDF)) {
+            var stored = new Extraction(TextState.READY, sheet, 1, false, null);
+            assertEquals(stored, PageCollector.filterStored(type, stored));
+        }
     }
 
     @Test

@@ -35,6 +35,9 @@ public record DeletedTime(long start, long end, Optional<ZoneId> zone) {
     /** What ends so shortly after the beginning, or begins so shortly before the end, is another stay or way. */
     private static final long NEIGHBOUR = 300_000;
 
+    /** A period that begins less than a day after a trip still has its first day. The same holds for the end. */
+    private static final long TRIP_MARGIN = 23 * 3_600_000L;
+
     private static final Pattern WALL_CLOCK = Pattern.compile("\"(?:utcAssumed|floating)\": ?true");
 
     /** A time in an unknown zone. */
@@ -69,7 +72,7 @@ public record DeletedTime(long start, long end, Optional<ZoneId> zone) {
         }
         long from = span.start().getAsLong();
         long to = span.end().getAsLong();
-        long margin = Math.min(Fix.DAY, (to - from) / 2);
+        long margin = Math.min(TRIP_MARGIN, (to - from) / 2);
         return start <= from + margin && end > to - margin && end - start >= margin;
     }
 

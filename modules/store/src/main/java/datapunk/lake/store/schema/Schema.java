@@ -95,7 +95,9 @@ public final class Schema {
             "V080_photo_counts",
             "V081_immich_search",
             "V082_search_model",
-            "V083_place_records");
+            "V083_place_records",
+            "V084_password_tables",
+            "V085_left_out_attachments");
 
     private Schema() {}
 

@@ -15,6 +15,7 @@ import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.WholeFile;
+import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.CopyWriter;
@@ -211,10 +212,23 @@ final class ChunkCommit {
                 .filter(reject -> !reject.reason().equals(StoreWriteApi.LEFT_OUT))
                 .map(excerpts::redact)
                 .toList();
+        noteLeftOutAttachments(part);
         long leftOut = append.rejects().size() - rejects.size();
         Counts counts = added.plus(rejects(rejects, part.reading()))
                 .plus(new Counts(deleted + leftOut, 0, 0, 0, deleted + leftOut));
         return new Stored(part, counts, deleted, leftOut);
+    }
+
+    /** A chat message that is left out has its attributes in place of a field, if it names files. */
+    private void noteLeftOutAttachments(Part part) throws SQLException {
+        String[] messages = part.append().rejects().stream()
+                .filter(reject -> reject.reason().equals(StoreWriteApi.LEFT_OUT)
+                        && !reject.field().isEmpty())
+                .map(reject -> CleanJson.of(reject.field()))
+                .toArray(String[]::new);
+        if (messages.length > 0) {
+            statements.update("reading_attachments", messages, shard, part.reading());
+        }
     }
 
     private List<Object> key(Part part) {

@@ -1,0 +1,132 @@
+package datapunk.lake.formats.documents;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds tables with a column of passwords in plain text. Masking misses these, because no label stands beside them.
+ *
+ * <p>Such a table begins at its header, which may be in any row. In running text, the header must also name a column
+ * that usually goes with passwords: {@code Site | Password} is one, and {@code Password | see page 3} is not. The table
+ * ends before two lines that have no cells, because a single one may be a subheading.
+ */
+public final class PasswordTables {
+    /** Takes the place of the rows that are left out. */
+    static final String MASK = "•••";
+
+    private static final int MAX_NAME_LENGTH = 30;
+    private static final String WORDS =
+            "(pass(words?|wort|w.{1,2}rter|phrase|code|wd)|kennw(ort|.{1,2}rter)|pwd?|mots? de passe|contrase.{1,2}as?|wachtwoord)";
+    private static final Pattern WORD = Pattern.compile("(?i)(?<![a-z\\d])" + WORDS + "(?![a-z])");
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)((new|old|current|initial|admin|login|master|wi-?fi|wlan|pin)[-_ /]*)?" + WORDS + " ?([(/].*)?:?");
+    private static final Pattern COMPANION = Pattern.compile(
+            "(?i)((web ?)?(site|seite)|url|user|(be)?nutzer|login|account|konto|e-?mail|service|dienst|anbieter"
+                    + "|name|host|server|system|app|network|ssid|identifiant|utilisateur|usuario)s?([-_ ]?(name|id|address))?:?");
+    private static final Pattern DECORATION = Pattern.compile("[\"*`]");
+    private static final Pattern GAP = Pattern.compile("\t| {2}");
+    private static final List<Pattern> SEPARATORS =
+            List.of(Pattern.compile("\\|"), GAP, Pattern.compile(";"), Pattern.compile(","));
+    private static final List<String> STEMS = List.of("pass", "kennw", "pw", "contrase", "wachtw");
+
+    private PasswordTables() {}
+
+    /** Whether a sheet has such a column. Its cells are separated by tabs or by two spaces. */
+    public static boolean isInSheet(String sheet) {
+        return mentionsPasswords(sheet) && sheet.lines().anyMatch(line -> isHeader(split(line, GAP)));
+    }
+
+    /** Returns a text without such tables. */
+    public static String remove(String text) {
+        if (!mentionsPasswords(text)) {
+            return text;
+        }
+        List<String> lines = List.of(text.split("\n", -1));
+        List<String> kept = new ArrayList<>();
+        int at = 0;
+        while (at < lines.size()) {
+            Optional<Pattern> separator = findHeaderSeparator(lines.get(at));
+            int last = separator.isPresent() ? findLastRow(lines, at, separator.get()) : at;
+            kept.add(last > at ? MASK : lines.get(at));
+            at = last + 1;
+        }
+        return String.join("\n", kept);
+    }
+
+    private static Optional<Pattern> findHeaderSeparator(String line) {
+        if (!mentionsPasswords(line)) {
+            return Optional.empty();
+        }
+        return SEPARATORS.stream()
+                .filter(separator -> hasUsualColumns(split(line, separator)))
+                .findFirst();
+    }
+
+    private static int findLastRow(List<String> lines, int header, Pattern separator) {
+        int last = header;
+        int others = 0;
+        for (int i = header + 1; i < lines.size() && others < 2; i++) {
+            if (separator.matcher(lines.get(i)).find()) {
+                last = i;
+                others = 0;
+            } else if (!lines.get(i).isBlank()) {
+                others++;
+            }
+        }
+        return last;
+    }
+
+    private static List<String> split(String line, Pattern separator) {
+        return clean(separator.splitAsStream(line));
+    }
+
+    /** Returns the cells that are not empty, without quotation marks and emphasis. */
+    static List<String> clean(Stream<String> cells) {
+        return cells.map(cell -> DECORATION
+                        .matcher(cell)
+                        .replaceAll("")
+                        .replace('\u00a0', ' ')
+                        .strip())
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+    }
+
+    /** Whether a text has a word for passwords. The stems rule out most texts much faster than the pattern. */
+    static boolean mentionsPasswords(String text) {
+        return STEMS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains)
+                && WORD.matcher(text).find();
+    }
+
+    /** Whether a cell could be the name of such a column. */
+    static boolean mayBeName(String cell) {
+        return cell.length() < MAX_NAME_LENGTH && mentionsPasswords(cell);
+    }
+
+    /** Whether a row of something that is known to be a table is such a header. */
+    static boolean isHeader(List<String> cells) {
+        return hasUsualColumns(cells)
+                || (!isLabelledPassword(cells) && cells.stream().anyMatch(PasswordTables::isName));
+    }
+
+    /** Whether a row is that of a form, with a label and one password. */
+    static boolean isLabelledPassword(List<String> cells) {
+        return cells.size() == 2 && isName(cells.getFirst());
+    }
+
+    /** An abbreviation alone is not enough: PW is also Palau, or somebody's initials. */
+    private static boolean isName(String cell) {
+        return cell.length() > 3 && mayBeName(cell) && NAME.matcher(cell).matches();
+    }
+
+    private static boolean hasUsualColumns(List<String> cells) {
+        boolean isForm = cells.stream().anyMatch(cell -> cell.contains(":"))
+                && !cells.stream().allMatch(cell -> cell.endsWith(":"));
+        return !isForm
+                && cells.stream().anyMatch(PasswordTables::mayBeName)
+                && cells.stream().anyMatch(COMPANION.asMatchPredicate());
+    }
+}
