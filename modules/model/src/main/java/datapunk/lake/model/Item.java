@@ -28,4 +28,9 @@ public record Item(
         String attributes,
         Optional<UUID> parent,
         long position)
-        implements Observation {}
+        implements Observation {
+    /** Returns the same item under another ID. */
+    public Item withId(UUID other) {
+        return new Item(other, payload, feed, kind, span, shape, texts, attributes, parent, position);
+    }
+}

@@ -111,8 +111,8 @@ class DocumentFilesIT {
         try (var out = new GZIPOutputStream(gzipped)) {
             out.write(PDF);
         }
-        byte[] packed =
-                tgz(Map.of("a.docx", word, "b.pdf.gz", gzipped.toByteArray(), "twin.docx", word, "z.pdf", unwanted));
+        byte[] packed = tgz(Map.of(
+                "a.docx", word, "b.pdf.gz", gzipped.toByteArray(), "twin.docx", writeWord("Draft"), "z.pdf", unwanted));
         byte[] upload = zip(
                 DEFLATED,
                 Map.of(

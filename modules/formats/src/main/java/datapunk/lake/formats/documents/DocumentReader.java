@@ -8,7 +8,6 @@ import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.UnreadContent;
 import datapunk.lake.formats.ZippedDocument;
-import datapunk.lake.formats.archive.CountingInputStream;
 import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.FormerItem;
@@ -17,17 +16,15 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
- * Keeps what no other reader understands, by name, and with its text where that is easy to get. It is known by its name, its
- * size and its first bytes, so that the same file in two archives is one.
+ * Keeps what no other reader understands, by name, and with its text where that is easy to get. Its key is its name, its
+ * size and its first bytes, so that the same file in two archives is one. A checksum tells apart files with one key.
  */
 public final class DocumentReader implements FormatReader {
     private static final Feed FEED = Feed.measured("document");
@@ -48,7 +45,7 @@ public final class DocumentReader implements FormatReader {
 
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -129,26 +126,24 @@ public final class DocumentReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         sink.count("files");
-        byte[] first = content.bytes().readNBytes(FIRST_BYTES);
+        var file = new HashedFile(content.bytes(), content.size());
+        byte[] first = file.readNBytes(FIRST_BYTES);
         var head = new ContentHead(first);
         if (UnreadContent.type(head).filter(UnreadContent.FINDER_NOTE::equals).isPresent()) {
             sink.count("finderNotes");
         } else if (isWebPageOfJson(content)) {
             sink.count("webPagesOfJson");
         } else {
-            var length = new AtomicLong();
-            var rest = new CountingInputStream(content.bytes(), length::set);
-            DocumentText text = DocumentText.read(head, new SequenceInputStream(new ByteArrayInputStream(first), rest));
+            DocumentText text = DocumentText.read(head, new SequenceInputStream(new ByteArrayInputStream(first), file));
             sink.count(text.type());
-            if (content.size() < 0) {
-                rest.transferTo(OutputStream.nullOutputStream());
-            }
-            long size = content.size() < 0 ? first.length + length.get() : content.size();
-            sink.record(item(content, size, first, text));
+            long length = file.finish();
+            long size = content.size() < 0 ? length : content.size();
+            sink.record(item(content, size, first, text, file));
             if (isStructured(content, text)) {
                 sink.count(ElementNames.UNRECOGNISED_BYTES, size);
                 sink.count(ElementNames.UNRECOGNISED_FILE + content.path(), size);
             }
+            file.throwIfDamaged();
         }
     }
 
@@ -176,17 +171,23 @@ public final class DocumentReader implements FormatReader {
 
     /** The ID of a file as a document. If its size is unknown, the ID is right only if the head is the whole file. */
     public static UUID computeId(String path, long size, ContentHead head) {
-        return identify(path, size, head).id();
+        return keyed(path, size, head).build().id();
     }
 
-    /** The same as a record that has nothing but its key. */
-    public static ItemRecord identify(String path, long size, ContentHead head) {
+    /** Returns a finished file as a record that has nothing but its key and its hashes. */
+    public static ItemRecord identify(String path, long size, ContentHead head, HashedFile file) {
+        ItemRecord.Builder item = keyed(path, size, head);
+        var attributes = new AttributesBuilder();
+        file.addHashes(item.build().id(), attributes);
+        return item.attributes(attributes.build()).build();
+    }
+
+    private static ItemRecord.Builder keyed(String path, long size, ContentHead head) {
         byte[] start = head.upTo(size < 0 ? ContentHead.LENGTH : FIRST_BYTES);
         return keyed(
-                        path.substring(path.lastIndexOf('/') + 1),
-                        size < 0 ? start.length : size,
-                        Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES)))
-                .build();
+                path.substring(path.lastIndexOf('/') + 1),
+                size < 0 ? start.length : size,
+                Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES)));
     }
 
     private static ItemRecord.Builder keyed(String name, long size, byte[] first) {
@@ -194,7 +195,7 @@ public final class DocumentReader implements FormatReader {
                 .key(Content.alike(name), size, new Sha256().add(first).id().toString());
     }
 
-    private static ItemRecord item(Content content, long size, byte[] first, DocumentText text) {
+    private static ItemRecord item(Content content, long size, byte[] first, DocumentText text, HashedFile file) {
         String name = Content.alike(content.name());
         var attributes = new AttributesBuilder();
         attributes.put("path", Content.alike(content.path()));
@@ -204,10 +205,8 @@ public final class DocumentReader implements FormatReader {
         if (text.isSecret()) {
             attributes.putJson("secret", "true");
         }
-        return keyed(content.name(), size, first)
-                .title(name)
-                .body(text.text())
-                .attributes(attributes.build())
-                .build();
+        ItemRecord.Builder item = keyed(content.name(), size, first);
+        file.addHashes(item.build().id(), attributes);
+        return item.title(name).body(text.text()).attributes(attributes.build()).build();
     }
 }

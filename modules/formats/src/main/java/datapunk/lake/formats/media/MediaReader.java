@@ -7,6 +7,7 @@ import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.documents.DocumentReader;
+import datapunk.lake.formats.documents.HashedFile;
 import datapunk.lake.formats.media.MediaType.Kind;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
@@ -19,10 +20,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads media files of one kind, each into one item. Of a file only as much is read as its metadata needs. So a file is known
- * by its size and its first bytes, and by its name if it does not say when it was taken: scans may all begin alike.
+ * Reads media files of one kind, each into one item. A file's key is its size and its first bytes, and its name if it does
+ * not say when it was taken. A checksum tells apart files with one key: scans may all begin alike.
  */
-abstract sealed class MediaReader implements FormatReader permits PhotoReader, SoundReader, VideoReader {
+public abstract sealed class MediaReader implements FormatReader permits PhotoReader, SoundReader, VideoReader {
     private static final Feed FEED = Feed.measured("media");
     private final Kind kind;
 
@@ -43,10 +44,11 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
     /**
      * Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. Version 3
      * ignores false offsets, reads dates in names and rotations, and leaves out the thumbnail caches of other programs.
+     * Version 4 hashes the whole file, and keeps a single file that has no date.
      */
     @Override
     public int version() {
-        return 3;
+        return 4;
     }
 
     @Override
@@ -70,22 +72,37 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
 
     @Override
     public final void read(Content content, Sink sink) throws IOException {
-        if (MediaFolders.skip(content, sink)) {
-            return;
+        if (!MediaFolders.skip(content, sink)) {
+            var file = new HashedFile(content.bytes(), content.size());
+            var attributes = new AttributesBuilder();
+            ItemRecord.Builder item = describe(content.from(file), attributes, sink);
+            file.finish();
+            file.addHashes(item.build().id(), attributes);
+            sink.count("files");
+            sink.record(item.attributes(attributes.build()).build());
+            file.throwIfDamaged();
         }
+    }
+
+    /** Reads only as much of a file as its metadata needs, so that its item has no hashes. */
+    public final void readMetadata(Content content, Sink sink) throws IOException {
+        if (!MediaFolders.skip(content, sink)) {
+            var attributes = new AttributesBuilder();
+            sink.record(describe(content, attributes, sink)
+                    .attributes(attributes.build())
+                    .build());
+        }
+    }
+
+    private static ItemRecord.Builder describe(Content content, AttributesBuilder attributes, Sink sink)
+            throws IOException {
         var bytes = new MediaBytes(content.bytes());
         var facts = new MediaFacts();
         MediaType type = MediaType.of(new ContentHead(bytes.head())).orElse(MediaType.JPEG);
         readFacts(type, bytes, facts);
         facts.finish(content.name(), new ZonelessTimes(content.options(), sink));
         long size = content.size() < 0 ? bytes.length() : content.size();
-        if (content.isAlone() && facts.time().isEmpty() && facts.position().isEmpty()) {
-            sink.partial("This file has no date or location, which is typical of screenshots. To keep it anyway,"
-                    + " import the folder or archive that contains it.");
-            return;
-        }
-        sink.count("files");
-        sink.record(item(content, type, size, bytes.head(), facts));
+        return item(content, type, size, bytes.head(), facts, attributes);
     }
 
     static void readFacts(MediaType type, MediaBytes bytes, MediaFacts facts) throws IOException {
@@ -100,9 +117,9 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         }
     }
 
-    private static ItemRecord item(Content content, MediaType type, long size, byte[] head, MediaFacts facts) {
+    private static ItemRecord.Builder item(
+            Content content, MediaType type, long size, byte[] head, MediaFacts facts, AttributesBuilder attributes) {
         String name = Content.alike(content.name());
-        var attributes = new AttributesBuilder();
         MediaFolders.addLocation(content, MediaFolders.hasSidecar(content), attributes);
         attributes.put("type", type.mime());
         attributes.putJson("bytes", Long.toString(size));
@@ -116,8 +133,6 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
                 .shape(facts.position())
                 .title(name)
                 .body(facts.text())
-                .media(name.isEmpty() ? List.of() : List.of(content.name()))
-                .attributes(attributes.build())
-                .build();
+                .media(name.isEmpty() ? List.of() : List.of(content.name()));
     }
 }

@@ -47,7 +47,10 @@ final class DocumentReaderTest {
         ItemRecord document = document("letter.txt", "Dear Ada,\nall is well.\n");
         assertEquals("letter.txt", document.texts().title());
         assertEquals("Dear Ada,\nall is well.", document.texts().body());
-        assertEquals("{\"path\":\"Takeout/x/letter.txt\",\"type\":\"text/plain\",\"bytes\":23}", document.attributes());
+        assertEquals(
+                "{\"path\":\"Takeout/x/letter.txt\",\"type\":\"text/plain\",\"bytes\":23,\"content hashes\":"
+                        + "[\"x72036ab8d9ff7609cbe3c65ab40f3940\",\"xa5264744bbb9a0c5610c6a4e9e5488ea\"]}",
+                document.attributes());
     }
 
     @Test

@@ -17,6 +17,8 @@ import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.hash.ContentHashes;
+import datapunk.lake.model.hash.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +69,11 @@ final class MediaReaderTest {
         assertEquals(
                 "{\"fileName\":\"file\",\"folder\":\"Trip\",\"type\":\"image/jpeg\",\"bytes\":" + file.length
                         + ",\"device\":\"Pear Phone 7\",\"utcOffset\":\"+02:00\",\"width\":4000,\"height\":3000"
-                        + ",\"altitude\":3.5}",
+                        + ",\"altitude\":3.5,\"content hashes\":"
+                        + new ContentHashes(
+                                        photo.id(),
+                                        List.of(new Sha256().add(file).id()))
+                                .toJson() + "}",
                 photo.attributes());
     }
 
@@ -182,7 +188,9 @@ final class MediaReaderTest {
         assertEquals(Span.at(QUARTER_PAST), film.span());
         assertPlace(film);
         assertTrue(
-                film.attributes().endsWith("\"width\":1080,\"height\":1920,\"altitude\":3.5,\"seconds\":90.0}"),
+                film.attributes()
+                        .contains(
+                                "\"width\":1080,\"height\":1920,\"altitude\":3.5,\"seconds\":90.0,\"content hashes\""),
                 film.attributes());
     }
 
@@ -222,7 +230,7 @@ final class MediaReaderTest {
                 .putInt(start.length - 4, (int) size);
         var film = new LongFilm(start, start.length - 16 + size, head);
         var sink = new CollectingSink();
-        new VideoReader().read(new Content(film, "x.mp4", _ -> false), sink);
+        new VideoReader().readMetadata(new Content(film, "x.mp4", _ -> false), sink);
         assertEquals(Span.at(QUARTER_PAST), sink.items().getFirst().span());
         assertTrue(film.read < 500_000, "read " + film.read);
     }
@@ -258,10 +266,10 @@ final class MediaReaderTest {
     }
 
     @Test
-    void aPictureByItselfThatSaysNothingIsExplained() {
+    void aPictureByItselfThatSaysNothingIsKept() {
         RecordingVisitor screenshot = RecordingVisitor.of(TestMedia.png(new byte[0]));
-        assertInstanceOf(Outcome.Failed.class, screenshot.outcome("in.bin"));
-        assertEquals(0, screenshot.all().records.size());
+        assertInstanceOf(Outcome.Complete.class, screenshot.outcome("in.bin"));
+        assertEquals(Span.TIMELESS, screenshot.all().only(ObservationKind.MEDIA).span());
         assertEquals(
                 1,
                 RecordingVisitor.of(TestMedia.png(exif().tiff())).all().records.size());

@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param zip the place of that entry, if it can be read directly
  * @param packed whether it can only be reached by unpacking the source from its start
  * @param erased whether it is a copy without metadata
+ * @param checksum that of the item, unless an older reader has stored it
  */
 public record Location(
         UUID item,
@@ -26,7 +27,8 @@ public record Location(
         long length,
         Optional<ZipPart> zip,
         boolean packed,
-        boolean erased) {
+        boolean erased,
+        Optional<UUID> checksum) {
     /** The type of an email in a mailbox. */
     public static final String MAILBOX = "application/mbox";
 
@@ -50,7 +52,8 @@ public record Location(
                                 row.getLong("zip_offset"), row.getLong("zip_bytes"), deflated, row.getLong("zip_crc")))
                         : Optional.empty(),
                 packing.equals("packed"),
-                row.getBoolean("erased"));
+                row.getBoolean("erased"),
+                Optional.ofNullable(row.getUUID("checksum")));
     }
 
     /** The columns of {@code media_file} as JSON. */

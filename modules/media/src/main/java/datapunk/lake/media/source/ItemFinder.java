@@ -8,8 +8,10 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.CountingInputStream;
 import datapunk.lake.formats.documents.DocumentReader;
+import datapunk.lake.formats.documents.HashedFile;
 import datapunk.lake.formats.mail.EmlReader;
 import datapunk.lake.formats.mail.MboxReader;
+import datapunk.lake.formats.media.MediaReader;
 import datapunk.lake.formats.media.PhotoReader;
 import datapunk.lake.formats.media.SoundReader;
 import datapunk.lake.formats.media.VideoReader;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,13 @@ public final class ItemFinder {
     private final FormatReaders media =
             new FormatReaders(List.of(new PhotoReader(), new VideoReader(), new SoundReader()));
     private final FormatReaders mail = new FormatReaders(List.of(new MboxReader(), new EmlReader()));
+
+    private final LongPredicate needsChecksum;
+
+    /** Hashes all documents and emails, and those photos, videos and sounds whose size passes a test. */
+    public ItemFinder(LongPredicate needsChecksum) {
+        this.needsChecksum = needsChecksum;
+    }
 
     /**
      * Passes on the items of a file. It is read only as far as necessary.
@@ -70,7 +80,12 @@ public final class ItemFinder {
             return;
         }
         var ranges = new Ranges(reader.get().format(), found);
-        reader.get().read(new Content(in, bytes, path, _ -> false, false, chosen.get()), ranges);
+        var file = new Content(in, bytes, path, _ -> false, false, chosen.get());
+        if (reader.get() instanceof MediaReader mediaReader && bytes >= 0 && !needsChecksum.test(bytes)) {
+            mediaReader.readMetadata(file, ranges);
+        } else {
+            reader.get().read(file, ranges);
+        }
         if (bytes < 0) {
             in.transferTo(OutputStream.nullOutputStream());
         }
@@ -81,10 +96,14 @@ public final class ItemFinder {
     private static void findDocument(ContentHead head, InputStream in, long bytes, Consumer<Found> found)
             throws IOException {
         if (!DocumentReader.isMarkup(head)) {
-            long size = bytes < 0 ? in.transferTo(OutputStream.nullOutputStream()) : bytes;
+            var file = new HashedFile(in, bytes);
+            long length = file.finish();
+            long size = bytes < 0 ? length : bytes;
             Stream.of(head.name(), ExportLayout.unescapeName(head.name()))
                     .distinct()
-                    .forEach(name -> found.accept(new Found(DocumentReader.identify(name, size, head), "", 0, size)));
+                    .forEach(name ->
+                            found.accept(new Found(DocumentReader.identify(name, size, head, file), "", 0, size)));
+            file.throwIfDamaged();
         }
     }
 

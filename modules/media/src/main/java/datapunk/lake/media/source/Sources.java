@@ -1,6 +1,5 @@
 package datapunk.lake.media.source;
 
-import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.archive.ZipPart;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.MediaFaults;
@@ -21,11 +20,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipException;
@@ -37,7 +33,7 @@ public final class Sources {
     private static final int MAX_SEPARATOR = 1000;
 
     private final FileStores stores;
-    private final ItemFinder finder = new ItemFinder();
+    private final ChangedSources changed = new ChangedSources();
 
     /** A range of a local file. */
     public record Range(Path path, long offset, long length) {}
@@ -117,18 +113,7 @@ public final class Sources {
         if (!location.isMail() && location.zip().isEmpty() && now.get().bytes() != source.bytes()) {
             return false;
         }
-        List<UUID> items = new ArrayList<>();
-        try (InputStream in = open(location)) {
-            finder.find(
-                    in,
-                    location.length(),
-                    location.name(),
-                    _ -> Optional.of(ReadOptions.NONE),
-                    found -> items.add(found.record().id()));
-        } catch (ZipException | EOFException _) {
-            return false;
-        }
-        return location.isDocument() ? items.contains(location.item()) : items.equals(List.of(location.item()));
+        return changed.hasItem(location, now.get(), () -> open(location));
     }
 
     private InputStream open(Location location) throws IOException {

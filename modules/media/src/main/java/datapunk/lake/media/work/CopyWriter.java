@@ -136,7 +136,8 @@ final class CopyWriter implements Closeable {
                         part.length(),
                         Optional.empty(),
                         false,
-                        part.erased());
+                        part.erased(),
+                        part.original().checksum());
                 locations.put(
                         List.of(item, source.id(), part.start()),
                         location.json()

@@ -60,10 +60,10 @@ final class ImportScan {
     private final Owner owner;
     private final UUID importId;
     private final String place;
-    private final ItemFinder finder = new ItemFinder();
+    private final ItemFinder finder;
     private final Map<String, List<Line>> linesByInput = new HashMap<>();
     private final Map<UUID, JsonObject> sources = new LinkedHashMap<>();
-    private final List<JsonObject> files = new ArrayList<>();
+    private final FoundLocations files;
     private boolean complete = true;
 
     ImportScan(Workspace workspace, Owner owner, UUID importId, String place) {
@@ -72,6 +72,10 @@ final class ImportScan {
         this.owner = owner;
         this.importId = importId;
         this.place = place;
+        this.files = new FoundLocations(workspace, owner);
+        Set<String> ambiguousSizes =
+                Set.copyOf(catalogue.read("scan_ambiguous_sizes", row -> row.getString(0), owner.shard()));
+        this.finder = new ItemFinder(size -> ambiguousSizes.contains(Long.toString(size)));
     }
 
     /** @throws StoreException if a bucket that has uploads is unavailable, so that the scan must be repeated */
@@ -224,21 +228,24 @@ final class ImportScan {
                 found.length(),
                 packed ? Optional.empty() : entry.zip(),
                 packed,
-                false);
+                false,
+                Optional.empty());
         OptionalLong time = record.span().start();
         if (time.isPresent() && (time.getAsLong() < FIRST_TIME || time.getAsLong() > LAST_TIME)) {
             return; // the import has rejected it
         }
         sources.computeIfAbsent(source.id(), _ -> source.json());
-        files.add(location.json()
-                .put("feed", record.feed().name())
-                .put("kind", record.kind().code())
-                .put("digest", location.isMail() ? digest(record.texts()) : null)
-                .put(
-                        "t",
-                        time.isPresent()
-                                ? Instant.ofEpochMilli(time.getAsLong()).toString()
-                                : "-infinity"));
+        files.add(
+                record,
+                location.json()
+                        .put("feed", record.feed().name())
+                        .put("kind", record.kind().code())
+                        .put("digest", location.isMail() ? digest(record.texts()) : null)
+                        .put(
+                                "t",
+                                time.isPresent()
+                                        ? Instant.ofEpochMilli(time.getAsLong()).toString()
+                                        : "-infinity"));
         if (files.size() >= ROWS_AT_ONCE) {
             flush();
         }
@@ -251,13 +258,8 @@ final class ImportScan {
     private void flush() {
         if (!sources.isEmpty()) {
             workspace.ask(StoreWriteApi.REST, new StoreWriteApi.Rest()); // yields to interactive queries
-            catalogue.write(
-                    "scan_add",
-                    owner.shard(),
-                    Catalogue.json(sources.values().stream()),
-                    Catalogue.json(files.stream()));
+            files.store(sources.values());
             sources.clear();
-            files.clear();
         }
     }
 }

@@ -8,8 +8,9 @@ with source as (
 ), unlocked as (
     delete from original_lock where shard_key = $1 and not deleting and key in (select key from source)
 )
-insert into media_file (shard_key, stream, t, item, source, type, path, entry, start, length, packing, erased, digest)
-select $1, o.stream, o.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.erased, o.digest
+insert into media_file (shard_key, stream, t, item, source, type, path, entry, start, length, packing, erased, digest, checksum)
+select $1, o.stream, o.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.erased, o.digest,
+       o.checksum
 from jsonb_to_recordset($3::jsonb) f(
         item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
         zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, original uuid, original_entry bigint,

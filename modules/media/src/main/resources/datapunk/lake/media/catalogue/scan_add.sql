@@ -11,7 +11,8 @@ with source as (
            coalesce(d.type, f.type) as stored_type
     from jsonb_to_recordset($3::jsonb) f(
             item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
-            zip_offset bigint, zip_bytes bigint, zip_crc bigint, feed text, kind text, t timestamptz, digest uuid)
+            zip_offset bigint, zip_bytes bigint, zip_crc bigint, feed text, kind text, t timestamptz, digest uuid,
+            checksum uuid)
     join stream s on s.shard_key = $1 and s.feed = f.feed and s.kind = f.kind
     cross join lateral (
         select t from item_stored($1, s.id::int, f.t, f.item)
@@ -49,9 +50,10 @@ with source as (
     update media_source set dirty = true where shard_key = $1 and origin = 'copy' and id in (select source from outdated)
 )
 insert into media_file (
-    shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc, digest)
+    shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc, digest,
+    checksum)
 select $1, f.stream, f.stored, f.item, f.source, f.stored_type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
-       f.zip_bytes, f.zip_crc, f.digest
+       f.zip_bytes, f.zip_crc, f.digest, f.checksum
 from found f
 -- One location is enough for what a source has several times.
 where (select true from media_file o
@@ -59,6 +61,7 @@ where (select true from media_file o
          and (f.digest is null or o.digest = f.digest and o.t = f.stored)
        limit 1) is null
 on conflict (shard_key, item, source, entry, start) do update
-set t = excluded.t, digest = excluded.digest, type = excluded.type,
+set t = excluded.t, digest = excluded.digest, type = excluded.type, checksum = excluded.checksum,
     settled = media_file.settled and excluded.digest is null
-where (media_file.t, media_file.digest, media_file.type) is distinct from (excluded.t, excluded.digest, excluded.type)
+where (media_file.t, media_file.digest, media_file.type, media_file.checksum)
+      is distinct from (excluded.t, excluded.digest, excluded.type, excluded.checksum)

@@ -43,6 +43,12 @@ public final class Sha256 {
         return this;
     }
 
+    /** Adds {@code length} bytes from an offset. */
+    public Sha256 add(byte[] bytes, int offset, int length) {
+        digest.update(bytes, offset, length);
+        return this;
+    }
+
     /** Adds a text in UTF-8. */
     public Sha256 add(String text) {
         return add(text.getBytes(StandardCharsets.UTF_8));

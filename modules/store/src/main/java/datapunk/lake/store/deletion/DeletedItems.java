@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.Observations;
 import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
+import datapunk.lake.model.hash.ContentHashes;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
@@ -42,19 +43,31 @@ public record DeletedItems(Connection connection, int shard) {
             for (Item item : observations.items()) {
                 Optional<FormerItem> former = FormerItem.find(item.attributes());
                 if (former.isPresent()) {
-                    Statements.bind(
-                            statement,
-                            item.id(),
-                            storedTime(item, item.span().start()),
-                            shard,
-                            Stream.of(item.feed(), item.kind()).id(),
-                            former.get().id(),
-                            storedTime(item, former.get().time()));
+                    Statements.bind(statement, listMarkValues(item, former.get()));
                     statement.addBatch();
                 }
             }
             statement.executeBatch();
         }
+    }
+
+    /** Marks a new item as hidden or deleted if another one is, unless their contents are known to differ. */
+    public void inheritMark(Item item, FormerItem former) throws SQLException {
+        statements().update("inherit_mark", listMarkValues(item, former));
+    }
+
+    private Object[] listMarkValues(Item item, FormerItem former) {
+        Optional<ContentHashes> hashes = ContentHashes.find(item.attributes());
+        return new Object[] {
+            item.id(),
+            storedTime(item, item.span().start()),
+            shard,
+            Stream.of(item.feed(), item.kind()).id(),
+            hashes.map(ContentHashes::family),
+            hashes.map(ContentHashes::checksums).orElse(List.of()).toArray(UUID[]::new),
+            former.id(),
+            storedTime(item, former.time())
+        };
     }
 
     /** The observations without the deleted items; the same object if there are none. */

@@ -97,7 +97,8 @@ public final class Schema {
             "V082_search_model",
             "V083_place_records",
             "V084_password_tables",
-            "V085_left_out_attachments");
+            "V085_left_out_attachments",
+            "V086_content_hashes");
 
     private Schema() {}
 

@@ -22,9 +22,11 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
+import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.deletion.VersionMarks;
+import datapunk.lake.store.identity.ContentIds;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
@@ -147,21 +149,22 @@ final class ChunkCommit {
         Map<Long, Locality> localities = new HashMap<>();
         Map<Long, String> devices = new TreeMap<>();
         List<Contribution<Observations>> kept = new ArrayList<>();
+        ContentIds ids = readContentIds(parts);
         for (Part part : parts) {
             Append append = part.append();
+            Observations reported = ids.assign(append.observations());
             append.devices().forEach(devices::putIfAbsent);
-            deletedItems.inheritMarks(append.observations());
-            new VersionMarks(connection, shard)
-                    .inherit(part.reading(), append.observations().items());
-            Observations wanted = deletedItems.without(append.observations());
-            if (wanted.size() < append.observations().size()) {
-                deletedItems.noteSkipped(part.reading(), append.observations());
-                deletedItems.noteAttachments(part.reading(), append.observations(), wanted);
+            deletedItems.inheritMarks(reported);
+            new VersionMarks(connection, shard).inherit(part.reading(), reported.items());
+            Observations wanted = deletedItems.without(reported);
+            if (wanted.size() < reported.size()) {
+                deletedItems.noteSkipped(part.reading(), reported);
+                deletedItems.noteAttachments(part.reading(), reported, wanted);
             }
             Observations allowed = deletedTimes.without(wanted);
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
             localities.putAll(localitiesOf(allowed, append));
-            deletedTimes.note(statements, shard, part.reading(), append.observations());
+            deletedTimes.note(statements, shard, part.reading(), reported);
         }
         var pending = new PendingFixes(localities);
         List<Counts> added = writer.add(kept, pending);
@@ -174,6 +177,21 @@ final class ChunkCommit {
         writeDevices(devices);
         change.add(pending);
         return stored;
+    }
+
+    private ContentIds readContentIds(List<Part> parts) throws SQLException {
+        List<Observations> chunks =
+                parts.stream().map(part -> part.append().observations()).toList();
+        if (chunks.stream().anyMatch(chunk -> chunk.items().stream().anyMatch(ContentIds::appliesTo))) {
+            // All streams of the commit are locked at once, which keeps the order of the locks.
+            Locks.streams(
+                    connection,
+                    shard,
+                    chunks.stream()
+                            .flatMap(chunk -> ObservationWriter.streamIds(chunk).stream())
+                            .toList());
+        }
+        return new ContentIds(connection, shard, chunks);
     }
 
     /** The localities of a chunk, without those in which only deleted points are. */

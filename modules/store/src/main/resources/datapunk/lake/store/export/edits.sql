@@ -20,7 +20,8 @@ with edits as (
         select jsonb_object_agg(key, value)::text as scope
         from jsonb_each(jsonb_build_object(
                  'conversation', conversation, 'options', nullif(options, '')::jsonb, 'formats', formats, 'content', content,
-                 'carried', carried, 'spared', spared, 'context', context, 'attachments', attachments, 'version', version))
+                 'carried', carried, 'spared', spared, 'context', context, 'attachments', attachments, 'version', version,
+                 'family', family, 'checksums', checksums, 'copies', copies))
         where value not in ('null', 'false', '[]')) s
     where shard_key = $1
     union all

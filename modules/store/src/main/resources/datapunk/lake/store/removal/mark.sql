@@ -1,6 +1,7 @@
 -- Marks an item once for each set of options among the readings that have it.
 -- A photo file, an XMP sidecar and an Immich asset stay the same when their time is read or set differently.
-insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context, version)
+insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context, version,
+                          family, checksums)
 select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted,
        coalesce(g.options, ''), coalesce(g.formats, '{}'), g.content,
        (select chat_context(i.shard_key, i.parent, i.t) from stored_item i
@@ -11,7 +12,8 @@ select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.ent
         where e.shard_key = s.shard_key and e.id = s.id and e.changes_id
           and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
         order by i.replaced_by is not null
-        limit 1)
+        limit 1),
+       h.family, coalesce(h.checksums, '{}')
 from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[])) a(id, t, entry, deleted, readings)
 join stream s on s.shard_key = ? and s.id = ?
 left join lateral (
@@ -20,5 +22,18 @@ left join lateral (
     where shard_key = s.shard_key and id = any (a.readings) and options <> '{}' and s.feed not in ('media', 'xmp')
     group by 1
 ) g on true
+cross join lateral (
+    select (array_agg(family))[1] as family, array_agg(distinct checksum) as checksums
+    from (select content_hash(i.attributes, 0) as family, unnest(content_checksums(i.attributes)) as checksum
+          from stored_item i
+          where a.t <> '-infinity' and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
+          union all
+          select content_hash(i.attributes, 0), unnest(content_checksums(i.attributes))
+          from stored_item i
+          where a.t = '-infinity' and i.shard_key = s.shard_key and i.stream = s.id and i.t = '-infinity' and i.id = a.id
+          union all
+          select a.id, extracted_checksum(s.shard_key, a.id)) c
+) h
 on conflict (shard_key, id, stream, t, options) do update
-set entry = excluded.entry, deleted = excluded.deleted, removed = excluded.removed, spared = '{}'
+set entry = excluded.entry, deleted = excluded.deleted, removed = excluded.removed, spared = '{}',
+    family = excluded.family, checksums = excluded.checksums

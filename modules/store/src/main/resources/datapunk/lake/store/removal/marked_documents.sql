@@ -1,1 +1,1 @@
-select id from removed_item where shard_key = ? and kind = 'document'
+select coalesce(family, id) from removed_item where shard_key = ? and kind = 'document'

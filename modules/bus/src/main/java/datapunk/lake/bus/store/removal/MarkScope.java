@@ -24,12 +24,13 @@ public record MarkScope(boolean isConversation, String json) {
 
     private static boolean isValid(String name, @Nullable Object value) {
         return switch (name) {
-            case "conversation", "carried", "attachments" -> value instanceof Boolean;
+            case "conversation", "carried", "attachments", "copies" -> value instanceof Boolean;
             case "options", "version" ->
                 value instanceof JsonObject options && options.encode().length() < 300;
             case "formats" -> value instanceof JsonArray list && list.stream().allMatch(String.class::isInstance);
-            case "content" -> isUuid(value);
-            case "spared" -> value instanceof JsonArray list && list.stream().allMatch(MarkScope::isUuid);
+            case "content", "family" -> isUuid(value);
+            case "spared", "checksums" ->
+                value instanceof JsonArray list && list.stream().allMatch(MarkScope::isUuid);
             case "context" ->
                 value instanceof JsonObject context
                         && !ChatContext.parse(context).samples().isEmpty();

@@ -34,7 +34,7 @@ public final class ItemScan {
     public static final int PEOPLE = 9;
     public static final int LINKS = 10;
     public static final int MEDIA = 11;
-    /** A JSON object. */
+    /** A JSON object. It lacks the content hashes, with which guesses of a masked secret could be checked. */
     public static final int ATTRIBUTES = 12;
 
     private static final int PLACE = 13;

@@ -1,6 +1,6 @@
 -- An item with its whole text. $2: id; $3: its start, if it has one. The columns are those of items.
 select i.id, s.kind, s.feed, coalesce(i.t_start, case when isfinite(i.t) then i.t end), i.t_end, i.parent, null, i.title,
-       i.body, i.people, i.links, i.media, i.attributes::text
+       i.body, i.people, i.links, i.media, (i.attributes - 'content hashes')::text
 from stream s
 cross join lateral (
     select * from item i

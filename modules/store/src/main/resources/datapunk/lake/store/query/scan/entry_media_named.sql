@@ -15,7 +15,7 @@ with named as materialized (
     where n.t < $2::timestamptz or n.t >= $3::timestamptz
 )
 select i.id, s.kind, s.feed, case when isfinite(i.t) then i.t end, i.t_end, i.parent, st_asgeojson(i.geom, 7), i.title,
-       left(i.body, 600), i.people, i.links, i.media, i.attributes::text,
+       left(i.body, 600), i.people, i.links, i.media, (i.attributes - 'content hashes')::text,
        case when i.replaced_by is null then i.stated else 0::smallint end, i.payload
 from named n
 join stream s on s.shard_key = $1 and s.id = n.stream and s.kind = 'media'

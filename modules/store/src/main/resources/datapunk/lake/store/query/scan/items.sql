@@ -4,7 +4,7 @@
 -- "after" in this order, the text, and where those without time are.
 select k.id, s.kind, s.feed, case when isfinite(k.start) then k.start end, k.t_end, k.parent,
        st_asgeojson(k.geom, 7), k.title, %4$s, k.people, k.links, k.media,
-       k.attributes::text, k.start
+       (k.attributes - 'content hashes')::text, k.start
 from (
     select k.*
     from (%1$s) k

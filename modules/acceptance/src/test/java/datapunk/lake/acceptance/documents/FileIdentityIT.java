@@ -1,0 +1,221 @@
+package datapunk.lake.acceptance.documents;
+
+import static datapunk.lake.acceptance.support.MediaLake.tgz;
+import static datapunk.lake.acceptance.support.MediaLake.zip;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.zip.ZipEntry.DEFLATED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.sample.PdfWriter;
+import io.vertx.core.json.JsonObject;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files that have one name, one size and the same first bytes. Each test has an account of its own. */
+@Tag("integrity")
+class FileIdentityIT {
+    private static final byte[] FIRST = writeStatement(1);
+    private static final byte[] SECOND = writeStatement(2);
+    private static final byte[] THIRD = writeStatement(3);
+
+    @TempDir
+    static Path data;
+
+    private static LakeUnderTest lake;
+    private static MediaLake media;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start() {
+        lake = LakeUnderTest.fresh(data);
+        media = new MediaLake(lake);
+    }
+
+    @AfterAll
+    static void stop() {
+        lake.close();
+    }
+
+    @BeforeEach
+    void useNewAccount() {
+        lake.switchToNewAccount();
+    }
+
+    private static byte[] writeStatement(int balance) {
+        return ("Terms of the bank.\n".repeat(400) + "Balance " + balance).getBytes(UTF_8);
+    }
+
+    private static byte[] writeScan() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(64, 64, BufferedImage.TYPE_INT_RGB), "bmp", bytes);
+        return bytes.toByteArray();
+    }
+
+    private static String hash(byte[] bytes) {
+        return new Sha256().add(bytes).hex();
+    }
+
+    private String upload(String name, byte[] bytes, boolean keep) throws IOException {
+        var file = new LakeHttp.Upload(Files.write(folder.resolve(name), bytes));
+        var started =
+                media.http().post("/api/imports", media.http().transfer(file).put("keep", keep));
+        JsonObject report = lake.awaitEnd(new JsonObject(started.body()).getString("id"));
+        assertEquals("done", report.getString("status"), report::encode);
+        lake.settle();
+        return report.getString("id");
+    }
+
+    /** Returns the IDs of the account's items, none of which has a time. */
+    private static List<String> listIds() {
+        String ids = lake.database()
+                .queryText("select coalesce(string_agg(distinct id::text, ' '), '') from item where shard_key = "
+                        + lake.readAccountId());
+        return Stream.of(ids.split(" "))
+                .filter(id -> !id.isEmpty())
+                .map(id -> new ItemId(ItemId.NO_TIME, UUID.fromString(id)).text())
+                .toList();
+    }
+
+    /** Asserts that there is exactly one item for each file, which serves it. Returns the IDs by the files' hashes. */
+    private static Map<String, String> assertServed(byte[]... files) throws Exception {
+        Map<String, String> ids = new HashMap<>();
+        List<String> served = new ArrayList<>();
+        for (String id : listIds()) {
+            served.add(hash(media.bytes("/api/media/" + id + "/original")));
+            ids.put(served.getLast(), id);
+        }
+        assertEquals(
+                Stream.of(files).map(FileIdentityIT::hash).sorted().toList(),
+                served.stream().sorted().toList());
+        return ids;
+    }
+
+    private static JsonObject change(String action, String... ids) {
+        var response = media.http().post("/api/items/" + action, JsonObject.of("ids", List.of(ids)));
+        assertEquals(200, response.statusCode(), response::body);
+        lake.settle();
+        return new JsonObject(response.body());
+    }
+
+    @Test
+    void changingAnyOneByteGivesAnotherItemThatServesItsOwnBytes() throws Exception {
+        var random = new Random(4096);
+        var pdf = new ByteArrayOutputStream();
+        pdf.writeBytes(PdfWriter.write("Statement"));
+        pdf.writeBytes("% padding\n".repeat(800).getBytes(UTF_8));
+        byte[] video = ("\0\0\0\20ftypisom\0\0\0\0\0\0\0\0mdat" + "\1".repeat(200_000)).getBytes(UTF_8);
+        byte[] longText = "Beyond the stored text.\n".repeat(20_000).getBytes(UTF_8);
+        var originals = List.of(
+                Map.entry("a.txt", FIRST),
+                Map.entry("a.md", longText),
+                Map.entry("a.pdf", pdf.toByteArray()),
+                Map.entry("a.bmp", writeScan()),
+                Map.entry("a.mp4", video));
+        Map<String, byte[]> zipped = new HashMap<>();
+        Map<String, byte[]> packed = new HashMap<>();
+        for (var original : originals) {
+            byte[] bytes = original.getValue();
+            zipped.put(original.getKey(), bytes);
+            // The first bytes decide the format.
+            for (int position :
+                    List.of(4096, bytes.length - 1, random.nextInt(64, 4096), random.nextInt(4097, bytes.length - 1))) {
+                byte[] changed = bytes.clone();
+                changed[position] = (byte) (changed[position] ^ 1);
+                (random.nextBoolean() ? zipped : packed).put(position + "/" + original.getKey(), changed);
+            }
+        }
+        upload("some.zip", zip(DEFLATED, zipped), true);
+        upload("others.tgz", tgz(packed), true);
+        zipped.putAll(packed);
+        byte[][] all = zipped.values().toArray(byte[][]::new);
+        Map<String, String> ids = assertServed(all);
+        upload("all.zip", zip(DEFLATED, zipped), true);
+        assertEquals(ids, assertServed(all));
+    }
+
+    @Test
+    void aDeletionRemovesNoOtherFileEvenAfterAnExport() throws Exception {
+        upload("statement.txt", FIRST, false);
+        upload("statement.txt", SECOND, false);
+        change("delete", assertServed(FIRST, SECOND).get(hash(FIRST)));
+        upload("statement.txt", THIRD, false);
+        change("delete", assertServed(SECOND, THIRD).get(hash(SECOND)));
+        String id = assertServed(THIRD).get(hash(THIRD));
+        String shapes = media.text("/api/shapes?kind=document");
+        assertTrue(shapes.contains("Balance 3") && !shapes.contains(hash(THIRD).substring(0, 32)), shapes);
+
+        byte[] export = media.bytes("/api/export?originals=true");
+        lake.switchToNewAccount();
+        upload("export.zip", export, true);
+        byte[] fourth = writeStatement(4);
+        upload(
+                "all.zip",
+                zip(
+                        DEFLATED,
+                        Map.of(
+                                "0/statement.txt",
+                                fourth,
+                                "1/statement.txt",
+                                FIRST,
+                                "2/statement.txt",
+                                SECOND,
+                                "3/statement.txt",
+                                THIRD)),
+                true);
+        assertEquals(id, assertServed(THIRD, fourth).get(hash(THIRD)));
+    }
+
+    @Test
+    void aSinglePictureWithoutADateIsKeptAndItsDeletedTwinIsNeverServed() throws Exception {
+        byte[] scan = writeScan();
+        byte[] twin = writeScan();
+        twin[twin.length - 1] = 1;
+        String first = upload("scan.bmp", scan, true);
+        upload("scan.bmp", twin, true);
+        assertEquals(2, media.http().json("/api/photos/days").getLong("total"));
+        change("delete", assertServed(scan, twin).get(hash(twin)));
+        upload("both.zip", zip(DEFLATED, Map.of("1/scan.bmp", twin, "2/scan.bmp", scan)), true);
+        media.http().send(lake.request("/api/imports/" + first).DELETE());
+        lake.settle();
+        assertServed(scan);
+    }
+
+    @Test
+    void aFileThatWasOverwrittenIsServedOnlyAsItsNewDocument() throws Exception {
+        lake.switchTo(lake.localKey());
+        Path file = Files.write(folder.resolve("statement.txt"), FIRST);
+        lake.load(file);
+        String old = assertServed(FIRST).get(hash(FIRST));
+        lake.load(Files.write(file, SECOND));
+        assertEquals("404 media-moved", media.refusal("/api/media/" + old + "/original"));
+        change("hide", old);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        change("hide", assertServed(SECOND).get(hash(SECOND)));
+    }
+}

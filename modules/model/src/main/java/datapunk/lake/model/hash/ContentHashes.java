@@ -1,0 +1,62 @@
+package datapunk.lake.model.hash;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The hashes that tell apart files or emails whose natural key is the same. A key covers only a part of them, such as a
+ * file's name, size and first bytes. {@link ItemFamilies} uses these hashes to give each content an ID of its own.
+ *
+ * @param family the same for all items with one natural key; of a file, it is the ID that its key gives
+ * @param checksums hashes of the whole content. Two items of a family are the same if they share one. A file has exactly
+ *     one, which is the first half of its SHA-256.
+ */
+public record ContentHashes(UUID family, List<UUID> checksums) {
+    /** The attribute that holds {@link #toJson}. No email header can have this name. */
+    public static final String ATTRIBUTE = "content hashes";
+
+    private static final String QUOTED_ATTRIBUTE = '"' + ATTRIBUTE + "\":";
+    private static final Pattern VALUE = Pattern.compile(" ?\\[\"x[0-9a-f]{32}\"(?:, ?\"x[0-9a-f]{32}\"){1,2}]");
+    private static final int DIGITS_OF_LONG = 16;
+
+    /** Returns the hashes in an item's attributes. Damaged files and the items of older readers have none. */
+    public static Optional<ContentHashes> find(String attributes) {
+        int name = attributes.lastIndexOf(QUOTED_ATTRIBUTE);
+        if (name < 0) {
+            return Optional.empty();
+        }
+        Matcher value = VALUE.matcher(attributes).region(name + QUOTED_ATTRIBUTE.length(), attributes.length());
+        if (!value.lookingAt()) {
+            return Optional.empty();
+        }
+        String array = value.group();
+        List<UUID> hashes = new ArrayList<>();
+        for (int prefix = array.indexOf('x'); prefix >= 0; prefix = array.indexOf('x', prefix + 1)) {
+            hashes.add(parseHash(array, prefix + 1));
+        }
+        return Optional.of(new ContentHashes(hashes.getFirst(), List.copyOf(hashes.subList(1, hashes.size()))));
+    }
+
+    private static UUID parseHash(String text, int start) {
+        int middle = start + DIGITS_OF_LONG;
+        return new UUID(
+                HexFormat.fromHexDigitsToLong(text, start, middle),
+                HexFormat.fromHexDigitsToLong(text, middle, middle + DIGITS_OF_LONG));
+    }
+
+    /** Returns an array of the family and the checksums. Each starts with a letter, so that none is masked as a card number. */
+    public String toJson() {
+        var json = new StringBuilder("[").append(quote(family));
+        checksums.forEach(checksum -> json.append(',').append(quote(checksum)));
+        return json.append(']').toString();
+    }
+
+    private static String quote(UUID hash) {
+        return "\"x" + hash.toString().replace("-", "") + '"';
+    }
+}

@@ -1,0 +1,1 @@
+select family, id, checksums from family_members(?, ?::uuid[])
