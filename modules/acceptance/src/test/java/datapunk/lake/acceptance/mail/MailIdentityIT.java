@@ -147,6 +147,35 @@ class MailIdentityIT {
     }
 
     @Test
+    void packingDoesNotChangeWhichEmailsAreOne() throws IOException {
+        String ticket = mail("<packed@x>", "2 Mar 1996 08", "Ticket", "");
+        String seat = mail("<packed@x>", "2 Mar 1996 08", "Seat", "");
+        String meal = mail("<packed@x>", "2 Mar 1996 08", "Meal", "");
+        load("ticket.eml", ticket.getBytes(UTF_8));
+        load("seat.eml", seat.getBytes(UTF_8));
+        assertThreads(1996, "Seat", "Ticket");
+        String id = id(1996, "Seat");
+
+        change("delete", id(1996, "Ticket"));
+        String encodedOtherwise = ticket.replace("Subject: Ticket", "Subject: =?utf-8?q?Ticket?=");
+        load("1996.mbox", mailbox(meal, "X-Gmail-Labels: Travel\n" + seat, encodedOtherwise));
+        assertThreads(1996, "Meal", "Seat");
+        assertEquals(id, id(1996, "Seat"));
+    }
+
+    @Test
+    void emailsThatDifferOnlyWithinAnAttachmentEachKeepTheirOwn() throws Exception {
+        String scan = mail("", "2 Mar 1997 08", "Scan", "");
+        load("1997.tgz", MediaLake.tgz(Map.of("a.mbox", mailbox(scan, scan.replace("File of", "Page of"), scan))));
+        List<String> files = new ArrayList<>();
+        for (String id : column(http.json("/api/documents?year=1997"), "documents", "id")) {
+            files.add(media.text("/api/documents/" + id + "/original"));
+        }
+        assertEquals(
+                List.of("File of Scan", "Page of Scan"), files.stream().sorted().toList());
+    }
+
+    @Test
     void aReplyJoinsTheEmailWithItsSubjectOnceAnIdIsReused() throws IOException {
         load(
                 "2002.mbox",

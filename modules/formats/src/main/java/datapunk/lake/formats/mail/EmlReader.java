@@ -36,10 +36,10 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 5 has the corrections of version 5 of mbox. */
+    /** Version 6 has the corrections of version 6 of mbox. */
     @Override
     public int version() {
-        return 5;
+        return 6;
     }
 
     @Override

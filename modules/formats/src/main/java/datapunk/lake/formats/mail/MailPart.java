@@ -1,6 +1,7 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.text.HtmlText;
+import datapunk.lake.model.hash.Sha256;
 import java.io.ByteArrayOutputStream;
 
 /** One part of a message that is no container: a text, of which the beginning is kept, or a file, which is only measured. */
@@ -11,6 +12,7 @@ final class MailPart {
     private final int most;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private final boolean isBase64;
+    private final Sha256 sha256 = new Sha256();
     private long size;
     private int padding;
     private long start = -1;
@@ -40,6 +42,7 @@ final class MailPart {
                 kept.write('\n');
             }
         }
+        hashLine(lines);
         size += length;
         if (isBase64 && length > 0) {
             byte[] bytes = lines.bytes();
@@ -48,6 +51,25 @@ final class MailPart {
         } else if (lines.isLineEnded()) {
             size++;
         }
+    }
+
+    /** Leaves out what mailboxes change: line breaks, and the quotation marks that they put before "From". */
+    private void hashLine(MailLines lines) {
+        byte[] bytes = lines.bytes();
+        int from = lines.from();
+        int to = lines.to();
+        while (from < to && bytes[from] == '>') {
+            from++;
+        }
+        while (to > from && (bytes[to - 1] == ' ' || bytes[to - 1] == '\r')) {
+            to--;
+        }
+        sha256.add(bytes, from, to - from);
+    }
+
+    /** Returns the hash of all its lines as they are encoded. Call it only once. */
+    byte[] finishHash() {
+        return sha256.bytes();
     }
 
     /** Its media type in lower case, such as {@code text/plain}. */

@@ -23,7 +23,7 @@ final class Message {
     /** Most bytes of heap for the headers of all parts, roughly. */
     private static final int MOST_HEADER_BYTES = 16 << 20;
     /** Longest text of a message in characters. */
-    private static final int LONGEST_TEXT = 100_000;
+    static final int LONGEST_TEXT = 100_000;
 
     /**
      * A container of parts.

@@ -9,6 +9,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.hash.ContentHashes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -81,6 +82,9 @@ final class MessageItem {
         if (!time.equals(stated) || !key.current().equals(key.former())) {
             var former = new FormerItem(item.key(key.former()).build().id(), stated);
             attributes.putJson(FormerItem.ATTRIBUTE, former.json());
+        }
+        if (key.hashes().isPresent()) {
+            attributes.putJson(ContentHashes.ATTRIBUTE, key.hashes().get().toJson());
         }
         sink.record(item.key(key.current())
                 .at(time)

@@ -1,11 +1,15 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.hash.ContentHashes;
 import datapunk.lake.model.hash.Hash64;
+import datapunk.lake.model.hash.Sha256;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.UUID;
 
 /**
  * Gives the emails of one file their natural keys. An email is known by its time and its {@code Message-ID}, or else by
@@ -18,8 +22,11 @@ final class MessageKeys {
 
     private static final List<String> LIST_HEADERS = List.of("List-Id", "List-Post", "Mailing-List", "X-BeenThere");
 
-    /** @param former the key that versions up to 3 of the readers gave */
-    record Key(String current, String former) {}
+    /**
+     * @param former the key that versions up to 3 of the readers gave
+     * @param hashes what tells it apart from other emails with its ID and time, also in other files
+     */
+    record Key(String current, String former, Optional<ContentHashes> hashes) {}
 
     private record Slot(long key, OptionalLong time) {}
 
@@ -35,7 +42,7 @@ final class MessageKeys {
         String former = id.isEmpty() ? key : id;
         // A mailing list changes the subject and text of its copy, which is still the same email.
         if (LIST_HEADERS.stream().anyMatch(name -> !headers.first(name).isEmpty())) {
-            return new Key(key, former);
+            return new Key(key, former, Optional.empty());
         }
         List<String> files = message.files().stream().map(MailPart::fileName).toList();
         long content = letters(subject + files + text);
@@ -43,7 +50,12 @@ final class MessageKeys {
         if (contents.size() > REMEMBERED) {
             contents.pollFirstEntry();
         }
-        return new Key(first == null || first == content ? key : ItemRecord.key(key, content), former);
+        List<UUID> checksums = MessageChecksums.compute(message, text, content);
+        UUID family = new Sha256().add(ItemRecord.key(key, time)).id();
+        return new Key(
+                first == null || first == content ? key : ItemRecord.key(key, content),
+                former,
+                checksums.isEmpty() ? Optional.empty() : Optional.of(new ContentHashes(family, checksums)));
     }
 
     /** A hash that ignores the line ends and quotation marks by which mailboxes differ. */
