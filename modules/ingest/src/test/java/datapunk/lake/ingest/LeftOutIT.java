@@ -11,7 +11,8 @@ import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.SelectableKind;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.testkit.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeftOutIT {
     private static final int LINES = 600;
     private static final int VISITS = LINES / 100;
-    private static final Set<ObservationKind> VISIT = Set.of(ObservationKind.STAY);
+    private static final Set<SelectableKind> VISIT = Set.of(ObservationKind.STAY);
 
     @TempDir
     private Path folder;
@@ -45,7 +46,7 @@ class LeftOutIT {
         return Files.writeString(folder.resolve(name), DiaryReader.diary(1, LINES));
     }
 
-    private static Ledger load(RealLake lake, Path file, Set<ObservationKind> without) throws Exception {
+    private static Ledger load(RealLake lake, Path file, Set<SelectableKind> without) throws Exception {
         var input = new IngestApi.InputPath(file, file.getFileName().toString(), false);
         lake.ask(IngestApi.START, new IngestApi.StartImport(RealLake.OWNER, List.of(input), false, true, without));
         return lake.awaitEnd();
@@ -64,7 +65,7 @@ class LeftOutIT {
     }
 
     /** The hashes of a new lake that has only seen this import. */
-    private static List<String> fresh(Path file, Set<ObservationKind> without) throws Exception {
+    private static List<String> fresh(Path file, Set<SelectableKind> without) throws Exception {
         TestDatabase other = RealLake.newDatabase();
         try (var lake = lake(other)) {
             load(lake, file, without);
@@ -81,7 +82,7 @@ class LeftOutIT {
             assertEquals(new Counts(LINES, LINES - VISITS, 0, 0, VISITS), line.counts());
             assertEquals(Map.of("left-out-by-you", (long) VISITS), line.rejects());
             assertFalse(line.observations().containsKey("stay"));
-            assertEquals(Set.of(KindGroup.PLACES), ledger.without());
+            assertEquals(List.of("places"), KindSelection.listNames(ledger.without()));
             assertEquals("0", database.queryText("select count(*) from item"));
             assertEquals("0", database.queryText("select count(*) from quarantine"));
 

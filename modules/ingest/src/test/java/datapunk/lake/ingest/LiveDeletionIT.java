@@ -14,7 +14,7 @@ import datapunk.lake.bus.store.live.JournalApi;
 import datapunk.lake.bus.store.live.JournalApi.ForgetJournal;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,8 +103,7 @@ class LiveDeletionIT extends LiveTestCase {
         assertEquals(Map.of("deleted-by-you", 2L), journals(phone).getFirst().rejects());
         lake.ask(
                 StoreWriteApi.REMOVE_KINDS,
-                new StoreWriteApi.RemoveKinds(
-                        phone.owner(), Optional.empty(), KindGroup.kinds(Set.of(KindGroup.PLACES))));
+                new StoreWriteApi.RemoveKinds(phone.owner(), Optional.empty(), KindSelection.parse(List.of("places"))));
         assertEquals("0", select(phone, "count(*) from item"));
     }
 

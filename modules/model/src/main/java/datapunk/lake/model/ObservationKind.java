@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Kinds of observations. */
-public enum ObservationKind {
+public enum ObservationKind implements SelectableKind {
     /** A position at an instant. */
     FIX,
     /** An interval at a place. */
@@ -181,7 +181,13 @@ public enum ObservationKind {
     }
 
     /** The name used in files, SQL and the API: lower case with underscores. */
+    @Override
     public String code() {
         return code;
+    }
+
+    @Override
+    public ObservationKind storedKind() {
+        return this;
     }
 }

@@ -4119,11 +4119,24 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/ImportId'}
       - {$ref: '#/components/parameters/Kind'}
-      - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
+    get:
+      tags: [imports]
+      operationId: countKindOfImport
+      x-access: member
+      summary: Preview the removal of one kind of data from an import.
+      responses:
+        '200':
+          description: What would be removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KindsCounted'}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [imports]
       operationId: removeKindOfImport
       x-access: member
+      parameters:
+        - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
       summary: Remove one kind of data from an import.
       description: |
         Records that other imports also contain are kept. `POST /api/imports/{id}/reread?with=…` restores the data as
@@ -5232,11 +5245,24 @@ paths:
   /api/kinds/{kind}:
     parameters:
       - {$ref: '#/components/parameters/Kind'}
-      - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
+    get:
+      tags: [imports]
+      operationId: countKind
+      x-access: member
+      summary: Preview the removal of one kind of data from all imports.
+      responses:
+        '200':
+          description: What would be removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KindsCounted'}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [imports]
       operationId: removeKind
       x-access: member
+      parameters:
+        - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
       summary: Remove one kind of data from all imports.
       responses:
         '200':
@@ -6001,7 +6027,7 @@ components:
       name: kind
       in: path
       required: true
-      schema: {$ref: '#/components/schemas/DataKind'}
+      schema: {$ref: '#/components/schemas/SelectedKind'}
     DeviceId: {name: id, in: path, required: true, schema: {type: string}}
     DocumentId: {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/DocumentId'}}
     GeofenceId: {name: id, in: path, required: true, schema: {type: string}}
@@ -8363,7 +8389,7 @@ components:
           description: |
             Kinds of data to skip. The import report counts them as `left-out-by-you`. To add them later, import the
             same file again without this field.
-          items: {$ref: '#/components/schemas/DataKind'}
+          items: {$ref: '#/components/schemas/SelectedKind'}
         zone: {$ref: '#/components/schemas/ReadZone'}
         dateOrder: {$ref: '#/components/schemas/ReadDateOrder'}
         encoding: {$ref: '#/components/schemas/ReadEncoding'}
@@ -8469,7 +8495,7 @@ components:
             required: [path, without, files]
             properties:
               path: {type: string}
-              without: {type: array, items: {$ref: '#/components/schemas/DataKind'}}
+              without: {type: array, items: {$ref: '#/components/schemas/SelectedKind'}}
               files:
                 type: array
                 description: The status of the most recent new files, newest first.
@@ -8647,6 +8673,18 @@ components:
       type: string
       description: A kind of data. `GET /api/kinds` lists what each includes.
       enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices]
+    SelectedKind:
+      type: string
+      description: A kind of data, or a part of one. `music` and `films` belong to `web`, and `notes` to `documents`.
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, music, films, notes]
+    KindsCounted:
+      type: object
+      required: [records]
+      properties:
+        records:
+          type: object
+          additionalProperties: {type: integer}
+          description: Numbers of records by record kind, with `music` and `films` in place of `watch`. Each version counts.
     KindsRemoved:
       type: object
       required: [removed, imports]
@@ -8707,7 +8745,7 @@ components:
         without:
           type: array
           description: Kinds of data that were skipped, or removed later.
-          items: {$ref: '#/components/schemas/DataKind'}
+          items: {$ref: '#/components/schemas/SelectedKind'}
         originals:
           type: object
           description: The uploaded files kept for re-reading.

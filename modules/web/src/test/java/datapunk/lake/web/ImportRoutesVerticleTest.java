@@ -9,6 +9,7 @@ import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.web.WebRig.Reply;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -144,7 +145,7 @@ class ImportRoutesVerticleTest {
         assertEquals(
                 List.of(), OpenApiDocument.violations(one.json(), OpenApiDocument.schema("KindsRemoved"), "removed"));
         rig.send(HttpMethod.DELETE, "/api/kinds/mail", ANNA, Buffer.buffer());
-        Set<ObservationKind> mail = Set.of(ObservationKind.MESSAGE);
+        Set<SelectableKind> mail = Set.of(ObservationKind.MESSAGE);
         assertEquals(
                 List.of(
                         new RemoveKinds(WebRig.ANNA, Optional.of(WebRig.IMPORT), mail),

@@ -137,6 +137,8 @@ final class ReadCases {
             GET /api/imports/rereadable | {import}
             GET /api/imports/{import} | {word}
             GET /api/imports/{import}/rejects | {word}
+            GET /api/imports/{import}/kinds/{kind=places} | 'fix':
+            GET /api/kinds/{kind=places} | 'fix':{points},
             GET /api/live/devices | {word}
             GET /api/live/devices/{tracker} | {word}
             GET /api/live/devices/{id=phone} | {word}

@@ -168,6 +168,12 @@ public final class LakeClient implements AutoCloseable {
                 null);
     }
 
+    /** The numbers of records by kind that {@link #remove} would remove. */
+    public JsonObject countRemoval(String kind, Optional<String> id) {
+        return send("GET", id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind), null)
+                .getJsonObject("records");
+    }
+
     /** The folders whose new files are imported by themselves. */
     public JsonObject folders() {
         return send("GET", "/api/folders", null);

@@ -5,10 +5,8 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
-import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /** Calls of the module ingest about folders whose new files are imported by themselves. */
 public final class FolderApi {
@@ -26,9 +24,9 @@ public final class FolderApi {
     private FolderApi() {}
 
     /** Asks to watch a folder of this machine. @param without what imports from it leave out */
-    public record WatchFolder(Owner owner, String path, Set<KindGroup> without) implements BusMessage {
+    public record WatchFolder(Owner owner, String path, List<String> without) implements BusMessage {
         public WatchFolder {
-            without = Set.copyOf(without);
+            without = List.copyOf(without);
         }
     }
 
@@ -52,9 +50,9 @@ public final class FolderApi {
      * @param without what imports from it leave out
      * @param files what happened to its new files, the latest first; empty in processes that do not watch it themselves
      */
-    public record WatchedFolder(String path, Set<KindGroup> without, List<NewFile> files) {
+    public record WatchedFolder(String path, List<String> without, List<NewFile> files) {
         public WatchedFolder {
-            without = Set.copyOf(without);
+            without = List.copyOf(without);
             files = List.copyOf(files);
         }
     }

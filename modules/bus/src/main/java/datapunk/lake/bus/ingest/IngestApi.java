@@ -8,8 +8,8 @@ import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.account.PurgeApi;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.SelectableKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class IngestApi {
             List<InputPath> files,
             boolean sample,
             boolean keep,
-            Set<ObservationKind> without,
+            Set<SelectableKind> without,
             FileOptions options,
             Optional<UUID> connection)
             implements BusMessage {
@@ -117,14 +117,14 @@ public final class IngestApi {
                 List<InputPath> files,
                 boolean sample,
                 boolean keep,
-                Set<ObservationKind> without,
+                Set<SelectableKind> without,
                 FileOptions options) {
             this(owner, files, sample, keep, without, options, Optional.empty());
         }
 
         /** An import without read options. */
         public StartImport(
-                Owner owner, List<InputPath> files, boolean sample, boolean keep, Set<ObservationKind> without) {
+                Owner owner, List<InputPath> files, boolean sample, boolean keep, Set<SelectableKind> without) {
             this(owner, files, sample, keep, without, FileOptions.NONE);
         }
 
@@ -171,21 +171,20 @@ public final class IngestApi {
      * @param with kinds that were left out, or removed later, and are to be read now
      * @param options read options that change; fault {@code option-invalid}
      */
-    public record RereadImport(
-            Owner owner, UUID id, boolean acceptFewer, Set<ObservationKind> with, FileOptions options)
+    public record RereadImport(Owner owner, UUID id, boolean acceptFewer, Set<SelectableKind> with, FileOptions options)
             implements BusMessage {
         public RereadImport {
             with = Set.copyOf(with);
         }
 
         /** A reread that keeps the read options of each file. */
-        public RereadImport(Owner owner, UUID id, boolean acceptFewer, Set<ObservationKind> with) {
+        public RereadImport(Owner owner, UUID id, boolean acceptFewer, Set<SelectableKind> with) {
             this(owner, id, acceptFewer, with, FileOptions.NONE);
         }
     }
 
     /** Asks to remove kinds from one import, or from all. */
-    public record RemoveKinds(Owner owner, Optional<UUID> id, Set<ObservationKind> kinds) implements BusMessage {
+    public record RemoveKinds(Owner owner, Optional<UUID> id, Set<SelectableKind> kinds) implements BusMessage {
         public RemoveKinds {
             kinds = Set.copyOf(kinds);
         }

@@ -34,6 +34,9 @@ public final class ContactApi {
         /** The current IDs of the contacts who have a card, an email address or a number. */
         List<String> find(PersonId id);
 
+        /** All cards of the contact who has this card, including outdated ones. */
+        List<UUID> listCards(UUID card);
+
         /** Whether two numbers differ only in their spelling, such as a missing country. */
         boolean isSameNumber(PersonId one, PersonId other);
 

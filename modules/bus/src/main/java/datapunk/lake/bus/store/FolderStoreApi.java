@@ -3,8 +3,8 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.SelectableKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +45,7 @@ public final class FolderStoreApi {
     }
 
     /** A folder. @param path absolute @param without kinds that imports from it leave out */
-    public record StoredFolder(Owner owner, String path, Set<ObservationKind> without) {
+    public record StoredFolder(Owner owner, String path, Set<SelectableKind> without) {
         public StoredFolder {
             without = Set.copyOf(without);
         }

@@ -1,7 +1,7 @@
 package datapunk.lake.bus.store;
 
 import datapunk.lake.bus.BusMessage;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.SelectableKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record Ledger(
         Optional<Long> finished,
         Optional<String> message,
         Optional<UUID> replaces,
-        Set<KindGroup> without,
+        Set<SelectableKind> without,
         Map<String, Long> originals,
         List<String> announced,
         List<FileLine> files,

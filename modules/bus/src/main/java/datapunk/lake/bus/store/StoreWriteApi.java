@@ -4,8 +4,8 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.model.Locality;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.SelectableKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +70,9 @@ public final class StoreWriteApi {
     /** Removes what imports state about some kinds. Faults {@code import-unknown}, {@code import-running}. */
     public static final Call<RemoveKinds, KindsRemoved> REMOVE_KINDS = new Call<>("store.kinds.remove", LONG);
 
+    /** Counts what {@link #REMOVE_KINDS} would remove. */
+    public static final Call<RemoveKinds, KindsCounted> COUNT_KINDS = new Call<>("store.kinds.count", LONG);
+
     /** Reason of records that an import leaves out, because the person wants nothing of their kind. */
     public static final String LEFT_OUT = "left-out-by-you";
 
@@ -114,7 +117,7 @@ public final class StoreWriteApi {
             boolean sample,
             List<InputPath> inputs,
             boolean keep,
-            Set<ObservationKind> without,
+            Set<SelectableKind> without,
             Optional<Reread> reread,
             FileOptions options,
             Optional<UUID> connection)
@@ -131,7 +134,7 @@ public final class StoreWriteApi {
                 boolean sample,
                 List<InputPath> inputs,
                 boolean keep,
-                Set<ObservationKind> without,
+                Set<SelectableKind> without,
                 Optional<Reread> reread,
                 FileOptions options) {
             this(owner, id, sample, inputs, keep, without, reread, options, Optional.empty());
@@ -209,7 +212,7 @@ public final class StoreWriteApi {
      * @param acceptFewer whether a reading may take the place of one that states more
      * @param with kinds that the earlier import left out and this one does not
      */
-    public record Reread(UUID replaced, boolean acceptFewer, Set<ObservationKind> with) {
+    public record Reread(UUID replaced, boolean acceptFewer, Set<SelectableKind> with) {
         public Reread {
             with = Set.copyOf(with);
         }
@@ -433,7 +436,7 @@ public final class StoreWriteApi {
     public record Undone(long removed) implements BusMessage {}
 
     /** Asks to remove kinds from one import, or from all that have ended. */
-    public record RemoveKinds(Owner owner, Optional<UUID> id, Set<ObservationKind> kinds) implements BusMessage {
+    public record RemoveKinds(Owner owner, Optional<UUID> id, Set<SelectableKind> kinds) implements BusMessage {
         public RemoveKinds {
             kinds = Set.copyOf(kinds);
         }
@@ -445,4 +448,7 @@ public final class StoreWriteApi {
             imports = List.copyOf(imports);
         }
     }
+
+    /** Numbers of records by {@link SelectableKind#code}. */
+    public record KindsCounted(Map<String, Long> records) implements BusMessage {}
 }

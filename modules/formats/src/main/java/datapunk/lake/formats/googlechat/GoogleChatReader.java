@@ -20,6 +20,12 @@ public final class GoogleChatReader implements FormatReader {
         return "google-chat";
     }
 
+    /** Version 2 has the same records, but reading them again clears the quotations of deleted messages. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public FormatDescription description() {
         return new FormatDescription(

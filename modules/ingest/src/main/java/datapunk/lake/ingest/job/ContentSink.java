@@ -19,10 +19,14 @@ import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.PlayKind;
 import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.Medium;
 import datapunk.lake.model.kind.PlaceRecords;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -52,7 +56,7 @@ final class ContentSink implements Sink {
     private final Bus bus;
     private final ImportLimits limits;
     private final BatchOrigin origin;
-    private final Set<ObservationKind> without;
+    private final Set<SelectableKind> without;
     private final boolean isReread;
     private final long latest;
     private final List<SourceRecord> records;
@@ -100,7 +104,7 @@ final class ContentSink implements Sink {
             selected = ObservationKind.PLACE;
             count(ElementNames.PLACES + item.kind().code());
         }
-        boolean leftOut = !without.isEmpty() && without.contains(selected);
+        boolean leftOut = !without.isEmpty() && (without.contains(selected) || isUnwantedPlay(record));
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {
             skippedObservations.add(record);
@@ -134,6 +138,16 @@ final class ContentSink implements Sink {
             return item.attributes();
         }
         return "";
+    }
+
+    private boolean isUnwantedPlay(SourceRecord record) {
+        if (!(record instanceof ItemRecord item) || item.kind() != ObservationKind.WATCH) {
+            return false;
+        }
+        var attributes = new JsonObject(item.attributes());
+        String medium = String.valueOf(attributes.getValue("medium", attributes.getValue("header")));
+        boolean isAudio = Medium.of(medium).filter(Medium::isAudio).isPresent();
+        return without.contains(isAudio ? PlayKind.MUSIC : PlayKind.FILMS);
     }
 
     private void countIfRepeated(PositionRecord fix) {

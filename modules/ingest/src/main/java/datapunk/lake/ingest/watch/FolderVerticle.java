@@ -15,7 +15,7 @@ import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.model.Owner;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.objects.bucket.Buckets;
@@ -99,7 +99,7 @@ public final class FolderVerticle extends VerticleBase {
                                 path + " is not a folder. To import a file, use: " + CommandName.with("import FILE"))
                         .exception();
             }
-            var folder = new StoredFolder(watch.owner(), path.toString(), KindGroup.kinds(watch.without()));
+            var folder = new StoredFolder(watch.owner(), path.toString(), KindSelection.parse(watch.without()));
             return new AddFolder(folder, FolderListing.of(path).files());
         } catch (IOException e) {
             throw Fault.user("file-missing", "The folder " + watch.path() + " does not exist or is not readable.")
@@ -116,7 +116,7 @@ public final class FolderVerticle extends VerticleBase {
                                 url + " is not a prefix. To import an object, use: " + CommandName.with("import URL"))
                         .exception();
             }
-            var folder = new StoredFolder(watch.owner(), url.toString(), KindGroup.kinds(watch.without()));
+            var folder = new StoredFolder(watch.owner(), url.toString(), KindSelection.parse(watch.without()));
             return new AddFolder(
                     folder, WatchedLocation.of(folder.path(), buckets).list().files());
         } catch (IOException e) {
@@ -144,7 +144,7 @@ public final class FolderVerticle extends VerticleBase {
     private WatchedFolder told(StoredFolder folder) {
         FolderWatcher watcher = watchers.get(key(folder));
         return new WatchedFolder(
-                folder.path(), KindGroup.of(folder.without()), watcher == null ? List.of() : watcher.news());
+                folder.path(), KindSelection.listNames(folder.without()), watcher == null ? List.of() : watcher.news());
     }
 
     /** Watches exactly the folders of the list, if no other process does. */

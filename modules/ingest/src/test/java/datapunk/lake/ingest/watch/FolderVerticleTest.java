@@ -16,7 +16,6 @@ import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
-import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
@@ -111,8 +110,8 @@ class FolderVerticleTest {
         return future.await(GUARD_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void watch(KindGroup... without) throws Exception {
-        await(bus.ask(FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder.toString(), Set.of(without))));
+    private void watch(String... without) throws Exception {
+        await(bus.ask(FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder.toString(), List.of(without))));
     }
 
     private List<String> nextImport() throws InterruptedException {
@@ -148,7 +147,7 @@ class FolderVerticleTest {
     @Test
     void whatAppearsIsImportedOnceAndWhatWasThereIsNot() throws Exception {
         Files.writeString(folder.resolve("old.gpx"), TRACK);
-        watch(KindGroup.MAIL);
+        watch("mail");
 
         Files.writeString(folder.resolve("new.gpx.crdownload"), TRACK);
         Files.move(folder.resolve("new.gpx.crdownload"), folder.resolve("new.gpx"));
@@ -226,6 +225,6 @@ class FolderVerticleTest {
                 () -> await(bus.ask(
                         FolderApi.WATCH,
                         new FolderApi.WatchFolder(
-                                OWNER, folder.resolve("missing").toString(), Set.of()))));
+                                OWNER, folder.resolve("missing").toString(), List.of()))));
     }
 }

@@ -54,4 +54,13 @@ record DirectoryIndex(Directory directory) implements ContactIndex {
         List<Card> kept = all.stream().filter(card -> cards.test(card.id())).toList();
         return kept.size() == all.size() ? this : new DirectoryIndex(new Directory(kept));
     }
+
+    @Override
+    public List<UUID> listCards(UUID card) {
+        return directory.findByCard(card).stream()
+                .flatMap(Contact::versions)
+                .map(Card::id)
+                .distinct()
+                .toList();
+    }
 }

@@ -35,6 +35,11 @@ class LinkedContactsTest {
         }
 
         @Override
+        public List<UUID> listCards(UUID card) {
+            return List.of(card);
+        }
+
+        @Override
         public ContactIndex retain(Predicate<UUID> cards) {
             return this;
         }

@@ -15,8 +15,7 @@ import datapunk.lake.bus.store.StoreApi.ReadImport;
 import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
@@ -39,7 +38,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads imports, their ledgers and their rejects. Failures are faults. */
@@ -153,9 +151,7 @@ public final class Ledgers {
                 Optional.ofNullable(row.getOffsetDateTime(4)).map(Ledgers::millis),
                 Optional.ofNullable(row.getString(5)),
                 Optional.ofNullable(row.getUUID(20)),
-                KindGroup.of(Stream.of(row.getArrayOfStrings(25))
-                        .flatMap(code -> ObservationKind.of(code).stream())
-                        .toList()),
+                KindSelection.decode(List.of(row.getArrayOfStrings(25))),
                 sizes(row.getJsonObject(21)),
                 texts(row.getJsonArray(24)),
                 lines,

@@ -67,6 +67,26 @@ public final class DayRemoval {
         return removed;
     }
 
+    /** Finds what would remain of each day without these readings. Changes nothing. */
+    public Map<Integer, SupportBitmap> findRemaining(Collection<Integer> days, Set<UUID> readings) throws SQLException {
+        Map<Integer, Integer> sizes = sizes(days);
+        Map<Integer, Map<UUID, Support>> supported = supports.of(sizes);
+        Map<Integer, SupportBitmap> remaining = new TreeMap<>();
+        sizes.forEach((day, size) -> {
+            Map<UUID, Support> left = new TreeMap<>(supported.getOrDefault(day, Map.of()));
+            left.keySet().removeAll(readings);
+            remaining.put(day, union(size, left));
+        });
+        return remaining;
+    }
+
+    /** Selects all records of these days. */
+    public Map<Integer, SupportBitmap> selectAll(Collection<Integer> days) throws SQLException {
+        Map<Integer, SupportBitmap> all = new TreeMap<>();
+        sizes(days).forEach((day, size) -> all.put(day, SupportBitmap.all(size)));
+        return all;
+    }
+
     private Map<Integer, Integer> sizes(Collection<Integer> days) throws SQLException {
         Map<Integer, Integer> sizes = new TreeMap<>();
         stored.known(days).forEach((day, known) -> sizes.put(day, known.n()));

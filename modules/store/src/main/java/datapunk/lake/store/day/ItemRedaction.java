@@ -7,6 +7,7 @@ import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.table.ItemTable;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.Supports.Support;
@@ -20,10 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Replaces the items of one stream that have a position in a deleted period by the same items without it, for every
+ * Replaces the items of one stream that have a deleted position or quotation by the same items without it, for every
  * reading that reported them. Runs within a transaction that holds the stream's lock.
  */
 public final class ItemRedaction {
@@ -51,7 +53,20 @@ public final class ItemRedaction {
 
     /** Redacts the items of a period; {@code feed} is that of the stream. */
     public Result run(DeletedTime time, Feed feed) throws SQLException {
-        Map<Version, Item> redacted = redacted(time, feed);
+        return replace(redacted(time, feed));
+    }
+
+    /** Redacts the items of a query with the columns of {@code item_contents}, where the redactor returns a replacement. */
+    public Result run(Statements.Query items, Feed feed, Function<Item, Optional<Item>> redactor) throws SQLException {
+        Map<Version, Item> redacted = new HashMap<>();
+        items.forEach(FETCH_SIZE, row -> {
+            Item item = item(row, feed);
+            redactor.apply(item).ifPresent(left -> redacted.put(new Version(item.id(), item.payload()), left));
+        });
+        return replace(redacted);
+    }
+
+    private Result replace(Map<Version, Item> redacted) throws SQLException {
         var found = new ItemTable(redacted.size());
         redacted.values().forEach(found::add);
         Map<Integer, DaySlice<ItemTable>> contents = days.contents(

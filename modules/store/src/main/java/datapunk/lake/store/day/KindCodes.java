@@ -1,10 +1,11 @@
 package datapunk.lake.store.day;
 
-import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
+import datapunk.lake.model.kind.KindSelection;
 import java.sql.Array;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /** Kinds of observations as tables hold them: an array of codes in their order. */
@@ -12,16 +13,12 @@ public final class KindCodes {
     private KindCodes() {}
 
     /** The codes of some kinds. */
-    public static String[] of(Collection<ObservationKind> kinds) {
-        return kinds.stream().map(ObservationKind::code).sorted().toArray(String[]::new);
+    public static String[] of(Collection<? extends SelectableKind> kinds) {
+        return kinds.stream().map(SelectableKind::code).sorted().toArray(String[]::new);
     }
 
     /** The kinds of an array; one that only a newer version knows is left out. */
-    public static Set<ObservationKind> of(Array array) throws SQLException {
-        Set<ObservationKind> kinds = EnumSet.noneOf(ObservationKind.class);
-        for (Object code : (Object[]) array.getArray()) {
-            ObservationKind.of(String.valueOf(code)).ifPresent(kinds::add);
-        }
-        return kinds;
+    public static Set<SelectableKind> of(Array array) throws SQLException {
+        return KindSelection.decode(List.of((String[]) array.getArray()));
     }
 }

@@ -12,6 +12,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.deletion.QuarantineEraser;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
@@ -91,6 +92,7 @@ final class Fold {
         }
         if (rejectedAny) {
             deleted.clearMessages(connection, shard);
+            new QuarantineEraser(connection, shard).clearMessagesOfItems();
         }
         writer.writeLocalities(localities);
         writeSenders();

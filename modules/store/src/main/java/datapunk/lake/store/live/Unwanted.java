@@ -12,6 +12,7 @@ import datapunk.lake.store.write.ObservationWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** What must not stay in the held rows of the tail, because the person has deleted its time or removed its kind. */
@@ -42,6 +43,7 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
                 stated.items().stream().filter(item -> !takes(item)).toList());
         var localities = new HashMap<>(whole.localities());
         localities.keySet().retainAll(ObservationWriter.cellsOf(kept));
+        boolean isUntouched = kept.size() == stated.size();
         return new Delivery(
                 whole.device(),
                 whole.day(),
@@ -49,7 +51,7 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
                 kept,
                 localities,
                 whole.senders(),
-                whole.rejected().filter(message -> !takes(message)),
+                isUntouched ? whole.rejected().filter(message -> !takes(message)) : Optional.empty(),
                 whole.replaces());
     }
 

@@ -25,6 +25,8 @@ import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.deletion.AffectedFiles;
 import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.deletion.QuarantineEraser;
+import datapunk.lake.store.deletion.Quotations;
 import datapunk.lake.store.deletion.RedactedMedia;
 import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
@@ -99,7 +101,10 @@ final class ItemRemoval {
         String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
         Map<UUID, String> files = attachments.findOfEntries(ids);
         Map<UUID, Long> readings = new TreeMap<>();
+        var quotations = new Quotations(connection, shard);
+        Set<UUID> quoted = quotations.noteStored(ids);
         remove(parts.stream().filter(Part::isMessage).toList(), readings);
+        quotations.clearStored(quoted, change.builder()).forEach(reading -> readings.putIfAbsent(reading, 0L));
         parts.removeIf(Part::isMessage);
         for (ItemId entry : entries.keySet()) {
             List<UUID> marked = conversations.listMarked(entry);
@@ -124,6 +129,9 @@ final class ItemRemoval {
         remove(parts, readings);
         new DeletedItems(connection, shard).note(readings);
         Set<UUID> all = remember(ids, readings.keySet());
+        var quarantine = new QuarantineEraser(connection, shard);
+        quarantine.clearExcerpts();
+        quarantine.clearMessagesOfItems();
         change.builder().erase();
         return new Outcome(
                 removed, new AffectedFiles(connection, shard).ofItems(ids, all, media, asked.originals()), counts);

@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,8 @@ public final class RemovalVerticle extends VerticleBase {
             Map<ItemId, List<ItemId>> entries = new LinkedHashMap<>();
             for (ItemId id : selection.ids()) {
                 // Two IDs of one entry must not become two entries.
-                List<ItemId> parts = EntryParts.of(snapshot, id, selection.zone());
+                List<ItemId> parts = new ArrayList<>(EntryParts.of(snapshot, id, selection.zone()));
+                parts.addAll(selection.otherCards().getOrDefault(id, List.of()));
                 if (!entries.containsValue(parts)) {
                     entries.put(id, parts);
                 }

@@ -98,7 +98,9 @@ public final class Schema {
             "V083_place_records",
             "V084_password_tables",
             "V085_left_out_attachments",
-            "V086_content_hashes");
+            "V086_content_hashes",
+            "V087_play_kinds",
+            "V088_deleted_traces");
 
     private Schema() {}
 

@@ -24,6 +24,7 @@ import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.deletion.Quotations;
 import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.deletion.VersionMarks;
 import datapunk.lake.store.identity.ContentIds;
@@ -161,7 +162,8 @@ final class ChunkCommit {
                 deletedItems.noteSkipped(part.reading(), reported);
                 deletedItems.noteAttachments(part.reading(), reported, wanted);
             }
-            Observations allowed = deletedTimes.without(wanted);
+            Observations allowed = deletedTimes.without(
+                    new Quotations(connection, shard).clearReported(part.reading(), append.observations(), wanted));
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
             localities.putAll(localitiesOf(allowed, append));
             deletedTimes.note(statements, shard, part.reading(), reported);

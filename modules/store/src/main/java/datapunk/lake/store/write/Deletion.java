@@ -2,6 +2,7 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.deletion.DeletionApi.DeletedPeriods;
 import datapunk.lake.bus.store.deletion.DeletionApi.FindZone;
@@ -198,6 +199,13 @@ final class Deletion {
                     new DeletedTime(preview.period().start(), preview.period().end());
             return connections.transaction(new CancellableWork<>(
                     scope, c -> new Deletion(c, preview.owner(), time, false).preview(preview.options())));
+        }
+
+        StoreWriteApi.KindsCounted countKinds(StoreWriteApi.RemoveKinds asked) throws SQLException {
+            return connections.read(c -> {
+                new Statements(c, Deletion.class).update("read_snapshot");
+                return new KindRemoval(c, asked, false).count();
+            });
         }
 
         FoundZone zone(FindZone asked) throws SQLException {

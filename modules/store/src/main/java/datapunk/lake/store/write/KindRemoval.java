@@ -2,18 +2,25 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.StoreWriteApi.KindsCounted;
 import datapunk.lake.bus.store.StoreWriteApi.RemoveKinds;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.PlayKind;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.KindCodes;
+import datapunk.lake.store.deletion.DeletedFileNames;
+import datapunk.lake.store.deletion.QuarantineEraser;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -55,22 +62,67 @@ final class KindRemoval {
                 all.add(reading);
             }
         }
-        List<UUID> concerned = statements.queryList("kinds_lines", UUID.class, shard, statements.uuids(all));
-        statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
         var removal = new ReadingRemoval(connection, shard, change);
+        Map<UUID, Long> plays = new TreeMap<>();
+        long removed = removePlays(removal, all, plays);
+        Set<ObservationKind> wholeKinds = KindSelection.selectWhole(asked.kinds());
+        Set<UUID> affected = wholeKinds.isEmpty() ? plays.keySet() : all;
+        List<UUID> concerned = statements.queryList("kinds_lines", UUID.class, shard, statements.uuids(affected));
+        statements.update(
+                "kinds_left_out",
+                kinds,
+                statements.uuids(plays.keySet()),
+                plays.values().stream().mapToLong(n -> n).toArray(),
+                shard,
+                statements.uuids(all));
         if (asked.id().isEmpty()) {
-            Set<UUID> journals = Set.copyOf(statements.queryList("kinds_journals", UUID.class, shard));
-            all.addAll(journals);
-            change.events().forgetKinds(asked.kinds());
+            new QuarantineEraser(connection, shard).clearMessagesOfKinds(asked.kinds());
+            change.events().forgetKinds(wholeKinds);
             if (asked.kinds().contains(ObservationKind.FIX)) {
                 statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
             }
         }
-        long removed = removal.removeKinds(all, kinds);
+        removed += removal.removeKinds(addJournals(all), kinds);
         removal.chooseVersions();
         change.builder().erase();
         statements.update("kinds_unwanted", kinds, shard, meant);
+        new QuarantineEraser(connection, shard).clearExcerpts();
+        DeletedFileNames.erase(connection, shard, affected);
         return new Outcome(removed, concerned, change.log());
+    }
+
+    /** Counts what {@link #run} would remove, without locks. */
+    KindsCounted count() throws SQLException {
+        requireKnownImport();
+        Set<UUID> own = new HashSet<>(statements.queryList("kinds_own_readings", UUID.class, shard, asked.id()));
+        return new KindsCounted(new ReadingRemoval(connection, shard, change).count(addJournals(own), asked.kinds()));
+    }
+
+    /** Removes music or films, and notes in {@code lost} how many each reading had. */
+    private long removePlays(ReadingRemoval removal, Set<UUID> readings, Map<UUID, Long> lost) throws SQLException {
+        long removed = 0;
+        for (PlayKind kind : PlayKind.values()) {
+            if (asked.kinds().contains(kind)) {
+                Array ids = statements.uuids(readings);
+                statements
+                        .query("kinds_plays", shard, ids)
+                        .forEach(row -> lost.merge(row.getObject(1, UUID.class), row.getLong(2), Long::sum));
+                removed += removal.removePlays(addJournals(readings), kind);
+                statements
+                        .query("kinds_plays", shard, ids)
+                        .forEach(row -> lost.merge(row.getObject(1, UUID.class), -row.getLong(2), Long::sum));
+                lost.values().removeIf(count -> count == 0);
+            }
+        }
+        return removed;
+    }
+
+    private Set<UUID> addJournals(Set<UUID> readings) throws SQLException {
+        Set<UUID> sources = new HashSet<>(readings);
+        if (asked.id().isEmpty()) {
+            sources.addAll(statements.queryList("kinds_journals", UUID.class, shard));
+        }
+        return sources;
     }
 
     /** The imports that are meant; nothing may be writing to them. */
@@ -85,13 +137,16 @@ final class KindRemoval {
             }
             imports.add(row.getObject(1, UUID.class));
         });
-        if (imports.isEmpty()
-                && asked.id().isPresent()
+        requireKnownImport();
+        return imports;
+    }
+
+    private void requireKnownImport() throws SQLException {
+        if (asked.id().isPresent()
                 && !statements.returnsRow("import_known", shard, asked.id().get())) {
             throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
                     .exception();
         }
-        return imports;
     }
 
     /** Gives the imports a reading of their own, without the kinds, because others want to keep them. */

@@ -13,11 +13,13 @@ import datapunk.lake.bus.store.StoreWriteApi.RequestPause;
 import datapunk.lake.bus.store.StoreWriteApi.Reread;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.SelectableKind;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.QuarantineEraser;
 import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.originals.Places;
 import java.sql.Connection;
@@ -94,8 +96,7 @@ final class LedgerWriter {
                 throw Fault.user("originals-missing", found.getBoolean("dropped") ? DROPPED : NO_ORIGINALS)
                         .exception();
             }
-            Set<ObservationKind> without = KindCodes.of(found.getArray(6));
-            without.removeAll(reread.with());
+            Set<SelectableKind> without = KindSelection.subtract(KindCodes.of(found.getArray(6)), reread.with());
             // Files that a failed or cancelled import did not reach have no reading that remembers their options.
             boolean inherits = open.options().values().isEmpty() && !status.equals("done");
             return new OpenImport(
@@ -211,7 +212,7 @@ final class LedgerWriter {
      * @param replaces the earlier import whose files it reads again
      * @param hasOptions whether the user gave read options
      */
-    record Running(boolean acceptFewer, Set<ObservationKind> without, Optional<UUID> replaces, boolean hasOptions) {}
+    record Running(boolean acceptFewer, Set<SelectableKind> without, Optional<UUID> replaces, boolean hasOptions) {}
 
     /**
      * Makes sure that no other process has claimed the import, now and until this transaction ends.
@@ -277,6 +278,7 @@ final class LedgerWriter {
             int shard = close.owner().shard();
             var periods = DeletedTimes.read(connection, shard).times();
             new RejectedExcerpts(connection, shard, periods).clear(Optional.of(close.id()));
+            new QuarantineEraser(connection, shard).clearExcerpts();
             new AffectedFiles(connection, shard).ofImport(close.id(), periods);
             statements.returnsRow("chat_files_record", shard, close.id());
         }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,16 +40,20 @@ record Reading(
         Map<String, Long> observations,
         Optional<ReaderVersion> declined,
         boolean running,
-        Set<ObservationKind> without,
+        Set<SelectableKind> without,
         long leftOut,
         ReadSettings settings,
         OptionalLong masked,
-        Set<ObservationKind> selectable) {
+        Set<SelectableKind> selectable) {
 
     /** Whether it is the reading of an import that leaves out these kinds: it has everything else, and none of them. */
-    boolean leavesOut(Set<ObservationKind> unwanted) {
+    boolean leavesOut(Set<SelectableKind> unwanted) {
         return without.equals(
-                complete ? unwanted.stream().filter(selectable::contains).collect(Collectors.toSet()) : unwanted);
+                complete
+                        ? unwanted.stream()
+                                .filter(kind -> selectable.contains(kind.storedKind()))
+                                .collect(Collectors.toSet())
+                        : unwanted);
     }
 
     /** Whether a reader of this version would find no more in the content than this complete reading did. */

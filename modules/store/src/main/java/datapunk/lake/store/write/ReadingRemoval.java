@@ -1,6 +1,8 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.PlayKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
@@ -8,6 +10,7 @@ import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.MixedStream;
 import datapunk.lake.store.day.StoredDays;
+import datapunk.lake.store.day.StoredPlays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.index.PendingFixes;
@@ -19,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** Removes readings: every observation that no other reading states, their support and their rejects. */
@@ -59,10 +63,7 @@ public final class ReadingRemoval {
         long removed = 0;
         for (Portion portion : portions) {
             var pending = new PendingFixes(Map.of());
-            StoredDays<?> days = StoredDays.of(connection, shard, portion.stream(), change.builder(), pending);
-            removed += new DayRemoval(
-                            days,
-                            new Supports(connection, shard, portion.stream().id()))
+            removed += openDays(portion.stream(), pending)
                     .remove(portion.days(), readings, findSpared(portion, List.of(kinds)));
             change.add(pending);
             streams.add(portion.stream());
@@ -75,6 +76,60 @@ public final class ReadingRemoval {
             }
         }
         return removed;
+    }
+
+    /** Removes the music or the films of the readings, and returns how many no other reading has. */
+    long removePlays(Set<UUID> readings, PlayKind kind) throws SQLException {
+        List<Portion> portions = portions(readings, KindCodes.of(Set.of(kind.storedKind())));
+        Locks.streams(
+                connection, shard, portions.stream().map(p -> p.stream().id()).toList());
+        long removed = 0;
+        for (Portion portion : portions) {
+            PlayKind other = kind == PlayKind.MUSIC ? PlayKind.FILMS : PlayKind.MUSIC;
+            var spared = new StoredPlays(connection, shard, portion.stream()).select(other, portion.days());
+            removed += openDays(portion.stream(), new PendingFixes(Map.of())).remove(portion.days(), readings, spared);
+        }
+        return removed;
+    }
+
+    /** Counts the records that only these readings have, by kind, with plays as music and films. Changes nothing. */
+    Map<String, Long> count(Set<UUID> readings, Set<SelectableKind> kinds) throws SQLException {
+        Map<String, Long> counts = new TreeMap<>();
+        String[] stored =
+                KindCodes.of(kinds.stream().map(SelectableKind::storedKind).toList());
+        for (Portion portion : portions(readings, stored)) {
+            ObservationKind kind = portion.stream().kind();
+            DayRemoval days = openDays(portion.stream(), new PendingFixes(Map.of()));
+            Map<Integer, SupportBitmap> remaining = days.findRemaining(portion.days(), readings);
+            findSpared(portion, List.of(stored))
+                    .forEach((day, spared) -> remaining.merge(day, spared, SupportBitmap::union));
+            long all = countLost(days.selectAll(portion.days()), remaining);
+            if (kind == ObservationKind.WATCH) {
+                var plays = new StoredPlays(connection, shard, portion.stream());
+                long music = countLost(plays.select(PlayKind.MUSIC, portion.days()), remaining);
+                for (PlayKind part : PlayKind.values()) {
+                    if (kinds.contains(kind) || kinds.contains(part)) {
+                        counts.merge(part.code(), part == PlayKind.MUSIC ? music : all - music, Long::sum);
+                    }
+                }
+            } else {
+                counts.merge(kind.code(), all, Long::sum);
+            }
+        }
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    private static long countLost(Map<Integer, SupportBitmap> selected, Map<Integer, SupportBitmap> remaining) {
+        return selected.entrySet().stream()
+                .mapToLong(day -> day.getValue().countWithout(remaining.getOrDefault(day.getKey(), day.getValue())))
+                .sum();
+    }
+
+    private DayRemoval openDays(Stream stream, PendingFixes pending) {
+        return new DayRemoval(
+                StoredDays.of(connection, shard, stream, change.builder(), pending),
+                new Supports(connection, shard, stream.id()));
     }
 
     /** Brings back the versions that the removed ones had replaced. Within an import, its end does that. */

@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Statements;
@@ -90,7 +91,7 @@ final class Readings {
      * @param wishes what the import accepts and leaves out
      */
     FileState open(OpenFile open, Running wishes) throws SQLException {
-        Set<ObservationKind> without = wishes.without();
+        Set<SelectableKind> without = wishes.without();
         List<Reading> all = of(open.file());
         if (open.reader().isArchive()) {
             int known = wishes.hasOptions() ? 0 : knownArchive(open, without);
@@ -153,10 +154,10 @@ final class Readings {
      * @param rejected how many of them were rejected
      * @param leftOut how many of them were left out
      */
-    private record Start(UUID reading, Set<ObservationKind> without, long records, long rejected, long leftOut) {}
+    private record Start(UUID reading, Set<SelectableKind> without, long records, long rejected, long leftOut) {}
 
     /** Writes the lines of an archive whose entries are all known. @return how many, 0 when it has to be read */
-    private int knownArchive(OpenFile open, Set<ObservationKind> without) throws SQLException {
+    private int knownArchive(OpenFile open, Set<SelectableKind> without) throws SQLException {
         statements.returnsRow("archive_lock", shard, open.file());
         return statements.update(
                 "archive_known",
@@ -201,7 +202,7 @@ final class Readings {
      *
      * @throws FaultException {@code content-known} if one of them has a reading after all
      */
-    void openNew(List<OpenFile> files, Set<ObservationKind> without) throws SQLException {
+    void openNew(List<OpenFile> files, Set<SelectableKind> without) throws SQLException {
         // In the order of their ids, so that two imports of the same files cannot deadlock.
         List<List<Object>> rows = files.stream()
                 .sorted(Comparator.comparing(OpenFile::file))

@@ -19,6 +19,8 @@ import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.PlayKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.throttle.BackgroundThrottle;
@@ -30,6 +32,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Answers the calls of {@link StoreWriteApi} and publishes what a commit changed. */
 public final class StoreWriteVerticle extends VerticleBase {
@@ -114,7 +117,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,
-                remove -> clearHeld(remove.owner(), remove.id().isEmpty() ? remove.kinds() : Set.of())
+                remove -> clearHeld(remove.owner(), listHeldKinds(remove))
                         .compose(_ -> removing(remove.owner(), () -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
@@ -131,6 +134,10 @@ public final class StoreWriteVerticle extends VerticleBase {
 
     private void answerDeletions(Deletion.Queries queries) {
         answerRead(DeletionApi.LIST, queries::periods);
+        bus.answer(
+                StoreWriteApi.COUNT_KINDS,
+                asked -> TailApi.foldUnlessFenced(bus, asked.owner())
+                        .compose(_ -> threads.read(() -> queries.countKinds(asked))));
         bus.answer(DeletionApi.PREVIEW, asked -> {
             RequestScope scope = RequestScope.current();
             return readAfterFolding(asked.owner(), () -> queries.preview(asked, scope));
@@ -165,6 +172,17 @@ public final class StoreWriteVerticle extends VerticleBase {
     private Future<ExportedEdits.Skipped> importCorrections(ExportedEdits edits) {
         return afterFolding(edits.owner(), () -> writer.importCorrections(edits))
                 .compose(done -> afterPublishing(done.change(), done.skipped()));
+    }
+
+    /** The only plays that devices send are music. */
+    private static Set<ObservationKind> listHeldKinds(StoreWriteApi.RemoveKinds remove) {
+        if (remove.id().isPresent()) {
+            return Set.of();
+        }
+        return remove.kinds().stream()
+                .filter(kind -> kind != PlayKind.FILMS)
+                .map(SelectableKind::storedKind)
+                .collect(Collectors.toSet());
     }
 
     private Future<Done> clearHeld(Owner owner, Set<ObservationKind> kinds) {

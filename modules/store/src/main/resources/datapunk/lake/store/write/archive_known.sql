@@ -23,7 +23,7 @@ with asked as (
                    or er.lacks_attachments
                    or er.records > 0 and er.masking <> q.masking
                    or er.without <> array(select k from unnest(q.without) k
-                                          where selected_counts(er.observations, er.elements) -> k is not null order by k)))
+                                          where selected_counts(er.observations, er.elements) -> stored_kind(k) is not null order by k)))
     order by i.finished desc
     limit 1
 )

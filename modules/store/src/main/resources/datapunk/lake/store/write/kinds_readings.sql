@@ -7,7 +7,7 @@ from reading r
 where r.shard_key = ?
   and r.id in (select l.reading_id from import_file l where l.shard_key = r.shard_key and l.import_id = any (?))
   and exists (select from unnest(?::text[]) k
-              where selected_counts(r.observations, r.elements) -> k is not null
+              where selected_counts(r.observations, r.elements) -> stored_kind(k) is not null
                 -- Releases up to 0fbe4160 kept the albums when they left out photos.
                 and (k <> all (r.without) or k = 'media' and stored_albums(r.shard_key, r.id) > 0
                      -- Releases up to 16f13d96 kept region events and the like when they left out places.

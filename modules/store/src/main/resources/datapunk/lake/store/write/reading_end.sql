@@ -10,7 +10,7 @@ set masked = case when l.status = 'done' then (?::bigint[])[array_position(?::in
     message = l.message, bytes = l.bytes, elements = l.elements, observations = l.observations,
     without = case when l.status <> 'done' then r.without
         else array(select k from unnest(r.without) k
-                   where selected_counts(l.observations, l.elements) -> k is not null order by k) end,
+                   where selected_counts(l.observations, l.elements) -> stored_kind(k) is not null order by k) end,
     due = case when l.rejected > 0 then (
         select min(substring(q.fragment from '^(?:time|start|start=\S+ end)=(\d{4}-\d\d-\d\dT[\d:.]+Z) ')::timestamptz)
         from quarantine q

@@ -7,7 +7,7 @@ import datapunk.lake.bus.ingest.FolderApi.LeaveFolder;
 import datapunk.lake.bus.ingest.FolderApi.ListWatched;
 import datapunk.lake.bus.ingest.FolderApi.WatchFolder;
 import datapunk.lake.bus.json.RecordJson;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -41,7 +41,11 @@ public final class FolderRoutes {
             throw BodyFields.malformed("Send {\"paths\": [\"/…\"]} with one folder on the server.");
         }
         var folder = ImportRoutes.local(caller, paths.inputs()).getFirst().path();
-        send(ctx, bus.ask(FolderApi.WATCH, new WatchFolder(caller.owner(), folder, KindGroup.of(paths.without()))));
+        send(
+                ctx,
+                bus.ask(
+                        FolderApi.WATCH,
+                        new WatchFolder(caller.owner(), folder, KindSelection.listNames(paths.without()))));
     }
 
     private void leave(RoutingContext ctx) {

@@ -4,7 +4,7 @@ import static datapunk.lake.web.request.BodyFields.malformed;
 
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
-import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.Params;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 /** The body of POST /api/imports. */
 sealed interface ImportRequest {
     /** Kinds that the import leaves out. */
-    Set<ObservationKind> without();
+    Set<SelectableKind> without();
 
     /** How the files are to be read. */
     FileOptions options();
 
     /** Files or folders of this machine, or objects or prefixes in buckets. */
-    record Paths(List<InputPath> inputs, Set<ObservationKind> without, FileOptions options) implements ImportRequest {}
+    record Paths(List<InputPath> inputs, Set<SelectableKind> without, FileOptions options) implements ImportRequest {}
 
     /** Files that were uploaded earlier. @param keep whether to keep them after the import, if it says so */
     record Uploaded(
-            List<Uploads.UploadedFile> files, Optional<Boolean> keep, Set<ObservationKind> without, FileOptions options)
+            List<Uploads.UploadedFile> files, Optional<Boolean> keep, Set<SelectableKind> without, FileOptions options)
             implements ImportRequest {}
 
     int MAX_FILES = 10_000;
@@ -57,7 +57,7 @@ sealed interface ImportRequest {
             if (items == null || items.isEmpty() || items.size() > MAX_FILES) {
                 throw malformed("Import 1 to " + MAX_FILES + " files at a time. " + FORM);
             }
-            Set<ObservationKind> without = without(json.getJsonArray("without", new JsonArray()));
+            Set<SelectableKind> without = without(json.getJsonArray("without", new JsonArray()));
             var options =
                     new FileOptions(readOptions(name -> Optional.ofNullable(json.getString(name))), Optional.empty());
             return byPath
@@ -77,7 +77,7 @@ sealed interface ImportRequest {
         return options;
     }
 
-    private static Set<ObservationKind> without(@Nullable JsonArray words) {
+    private static Set<SelectableKind> without(@Nullable JsonArray words) {
         if (words == null || words.contains(null)) {
             throw BodyFields.invalid("without", "a list of kinds of data");
         }

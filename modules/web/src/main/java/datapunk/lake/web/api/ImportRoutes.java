@@ -19,7 +19,7 @@ import datapunk.lake.bus.store.StoreApi.ListImports;
 import datapunk.lake.bus.store.StoreApi.ReadImport;
 import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
-import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.request.Params;
@@ -216,7 +216,7 @@ public final class ImportRoutes {
     private void reread(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
         boolean acceptFewer = params.text("acceptFewer").filter("true"::equals).isPresent();
-        Set<ObservationKind> with = KindRoutes.parse(
+        Set<SelectableKind> with = KindRoutes.parse(
                 params.text("with").map(text -> List.of(text.split(","))).orElse(List.of()));
         var options = new FileOptions(ImportRequest.readOptions(params::text), params.text("path"));
         sendStarted(

@@ -5,11 +5,15 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
 import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.Params;
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
@@ -17,18 +21,14 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Names the kinds of data that people can leave out of imports, and removes them from imports. */
 public final class KindRoutes {
-    private static final String WORDS =
-            Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
+    private static final String WORDS = String.join(", ", KindSelection.NAMES);
 
     private final Bus bus;
 
@@ -44,6 +44,8 @@ public final class KindRoutes {
                         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                         .end(kinds().toBuffer())
                         .onFailure(ctx::fail));
+        router.get("/api/kinds/:kind").handler(ctx -> count(ctx, Optional.empty()));
+        router.get("/api/imports/:id/kinds/:kind").handler(ctx -> count(ctx, Optional.of(ImportRoutes.id(ctx))));
         router.delete("/api/kinds/:kind").handler(ctx -> remove(ctx, Optional.empty()));
         router.delete("/api/imports/:id/kinds/:kind").handler(ctx -> remove(ctx, Optional.of(ImportRoutes.id(ctx))));
     }
@@ -62,8 +64,14 @@ public final class KindRoutes {
                 .toList());
     }
 
+    private void count(RoutingContext ctx, Optional<UUID> id) {
+        var request =
+                new StoreWriteApi.RemoveKinds(Caller.of(ctx).owner(), id, parse(List.of(Params.path(ctx, "kind"))));
+        Responses.reply(ctx, bus.ask(StoreWriteApi.COUNT_KINDS, request).map(RecordJson::write));
+    }
+
     private void remove(RoutingContext ctx, Optional<UUID> id) {
-        Set<ObservationKind> kinds = parse(List.of(Params.path(ctx, "kind")));
+        Set<SelectableKind> kinds = parse(List.of(Params.path(ctx, "kind")));
         var owner = Caller.of(ctx).owner();
         boolean attachments = new Params(ctx.queryParams()).flag("attachments", false);
         boolean isChats = kinds.contains(ObservationKind.CHAT);
@@ -81,15 +89,15 @@ public final class KindRoutes {
     }
 
     /** The kinds that people mean by these words; fault {@code kind-unknown}. */
-    static Set<ObservationKind> parse(Collection<String> words) {
-        Set<KindGroup> groups = EnumSet.noneOf(KindGroup.class);
+    static Set<SelectableKind> parse(Collection<String> words) {
         for (String word : words) {
-            groups.add(KindGroup.of(word)
-                    .orElseThrow(() -> Fault.user(
-                                    "kind-unknown",
-                                    "Unknown kind of data \"" + Params.brief(word) + "\". Use one of: " + WORDS + ".")
-                            .exception()));
+            if (!KindSelection.NAMES.contains(word)) {
+                throw Fault.user(
+                                "kind-unknown",
+                                "Unknown kind of data \"" + Params.brief(word) + "\". Use one of: " + WORDS + ".")
+                        .exception();
+            }
         }
-        return KindGroup.kinds(groups);
+        return KindSelection.parse(words);
     }
 }

@@ -7,7 +7,7 @@ import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.model.ElementNames;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -57,12 +57,7 @@ public final class LedgerJson {
                 .put("seconds", (end - ledger.started()) / 1000.0)
                 .put("message", ledger.message().orElse(null))
                 .put("replaces", ledger.replaces().map(UUID::toString).orElse(null))
-                .put(
-                        "without",
-                        new JsonArray(ledger.without().stream()
-                                .sorted()
-                                .map(KindGroup::code)
-                                .toList()))
+                .put("without", new JsonArray(KindSelection.listNames(ledger.without())))
                 .put("originals", originals(ledger.originals()));
         ledger.connection().ifPresent(id -> json.put("connection", id.toString()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));

@@ -35,13 +35,17 @@ public record RemovalRoutes(Bus bus) {
     /** Adds the routes. */
     public void add(Router router) {
         router.get("/api/items/removed").handler(this::list);
-        router.post("/api/items/hide")
-                .handler(JsonBody.receiver())
-                .handler(ctx -> send(ctx, bus.ask(RemovalApi.HIDE, selection(ctx, FIELDS))));
+        router.post("/api/items/hide").handler(JsonBody.receiver()).handler(this::hide);
         router.post("/api/items/restore")
                 .handler(JsonBody.receiver())
                 .handler(ctx -> send(ctx, bus.ask(RemovalApi.RESTORE, selection(ctx, FIELDS))));
         router.post("/api/items/delete").handler(JsonBody.receiver()).handler(this::delete);
+    }
+
+    private void hide(RoutingContext ctx) {
+        send(
+                ctx,
+                new ContactCards(bus).addTo(selection(ctx, FIELDS)).compose(whole -> bus.ask(RemovalApi.HIDE, whole)));
     }
 
     private void delete(RoutingContext ctx) {
@@ -58,7 +62,10 @@ public record RemovalRoutes(Bus bus) {
         var account = new MediaApi.Account(selection.owner());
         send(
                 ctx,
-                bus.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, originals, dryRun, attachments))
+                new ContactCards(bus)
+                        .addTo(selection)
+                        .compose(whole -> bus.ask(
+                                RemovalApi.DELETE, new RemovalApi.Delete(whole, originals, dryRun, attachments)))
                         .compose(done -> dryRun
                                 ? Future.succeededFuture(done)
                                 : cleanUp(account).map(done)));

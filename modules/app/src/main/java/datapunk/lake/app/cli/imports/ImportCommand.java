@@ -18,7 +18,7 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import io.vertx.core.json.JsonObject;
@@ -63,7 +63,7 @@ public final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND",
             description = {
-                "Skip these kinds of data (comma-separated): " + KindGroup.HELP
+                "Skip these kinds of data (comma-separated): " + KindSelection.HELP
                         + ". To add them later, import again without this option."
             })
     private List<String> without = List.of();

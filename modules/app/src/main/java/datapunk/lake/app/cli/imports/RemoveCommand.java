@@ -7,7 +7,7 @@ import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.AttachmentsText;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
-import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {
             "Remove one kind of data, such as mail, and keep the rest.",
-            "Kinds: " + KindGroup.HELP + ".",
+            "Kinds: " + KindSelection.HELP + ".",
             "To restore it, re-read the import: ${sys:lake.command:-./lake} reread ID --with KIND"
         })
 public final class RemoveCommand implements Callable<Integer> {
@@ -56,6 +56,7 @@ public final class RemoveCommand implements Callable<Integer> {
             Optional<String> importId = Optional.ofNullable(id).map(text -> ImportIds.find(lake, text));
             String from =
                     importId.map(one -> "import " + ImportIds.abbreviated(one)).orElse("all imports and devices");
+            describe(lake.countRemoval(kind, importId), out);
             if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data from " + from + "?")) {
                 throw new CommandException("Nothing was removed.");
             }
@@ -72,5 +73,15 @@ public final class RemoveCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private static void describe(JsonObject records, Terminal out) {
+        if (!records.isEmpty()) {
+            out.say("This removes:");
+        }
+        for (String code : records.fieldNames()) {
+            String name = code.equals("fix") ? "points" : code.replace('_', ' ');
+            out.say("  " + name + ": " + TextFormat.number(records.getLong(code), "record"));
+        }
     }
 }

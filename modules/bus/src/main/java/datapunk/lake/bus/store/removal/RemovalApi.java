@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -51,7 +52,13 @@ public final class RemovalApi {
     private RemovalApi() {}
 
     /** IDs of entries, photos, emails, contacts or search results, as they were listed for a viewer in this zone. */
-    public record Selection(Owner owner, List<ItemId> ids, ZoneId zone) implements BusMessage {}
+    public record Selection(Owner owner, List<ItemId> ids, ZoneId zone, Map<ItemId, List<ItemId>> otherCards)
+            implements BusMessage {
+        /** A selection in which no ID stands for the other cards of its contact. */
+        public Selection(Owner owner, List<ItemId> ids, ZoneId zone) {
+            this(owner, ids, zone, Map.of());
+        }
+    }
 
     /** Requests a deletion. A dry run has the same outcome, but changes nothing. */
     public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun, boolean attachments)

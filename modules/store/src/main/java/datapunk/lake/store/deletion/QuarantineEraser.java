@@ -1,0 +1,41 @@
+package datapunk.lake.store.deletion;
+
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.PlayKind;
+import datapunk.lake.model.SelectableKind;
+import datapunk.lake.pg.Statements;
+import datapunk.lake.store.day.KindCodes;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Clears rejected records that may repeat deleted items or removed kinds, within the caller's transaction. What could not
+ * be read cannot be matched exactly, so it goes by file or device. The number and the reasons of the rejects stay.
+ */
+public record QuarantineEraser(Connection connection, int shard) {
+    /** Clears the excerpts of all files that have lost items or a kind of data. */
+    public void clearExcerpts() throws SQLException {
+        statements().returnsRow("excerpts_of_removed", shard);
+    }
+
+    /** Clears the live messages that may contain a deleted item. */
+    public void clearMessagesOfItems() throws SQLException {
+        statements().returnsRow("messages_of_items", shard);
+    }
+
+    /** Clears the live messages that may contain these kinds. The only plays that devices send are music. */
+    public void clearMessagesOfKinds(Set<SelectableKind> kinds) throws SQLException {
+        List<ObservationKind> sent = kinds.stream()
+                .filter(kind -> kind != PlayKind.FILMS)
+                .map(SelectableKind::storedKind)
+                .toList();
+        boolean isSentByDevices = sent.stream().anyMatch(kind -> kind.isMeasured() || kind == ObservationKind.WATCH);
+        statements().update("messages_of_kinds", shard, KindCodes.of(sent), isSentByDevices);
+    }
+
+    private Statements statements() {
+        return new Statements(connection, QuarantineEraser.class);
+    }
+}

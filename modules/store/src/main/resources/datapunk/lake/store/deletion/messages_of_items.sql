@@ -1,0 +1,1 @@
+select clear_messages_of_items(?)

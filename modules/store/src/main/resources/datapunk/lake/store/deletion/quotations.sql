@@ -1,0 +1,1 @@
+select id, quotations from removed_item where shard_key = ? and stream = ? and deleted and not conversation
