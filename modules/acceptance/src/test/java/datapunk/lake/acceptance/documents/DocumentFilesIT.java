@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integrity")
 class DocumentFilesIT {
     private static final byte[] PDF = PdfWriter.write("Invoice");
-    private static final byte[] TEXT = "Buy tea.".getBytes(UTF_8);
+    private static final byte[] TEXT = "[Draft] Buy tea.".getBytes(UTF_8);
 
     @TempDir
     static Path data;

@@ -31,8 +31,6 @@ public final class DocumentReader implements FormatReader {
     private static final int FIRST_BYTES = 4096;
     private static final Pattern OFFICE_NAME =
             Pattern.compile("(?i)\\.(pdf|rtf|epub|o[dt][tspg]|(do[ct]|xl[st]|pp[ts]|pot)[xm]?)(\\.gz)?$");
-    private static final Pattern TEXT_NAME =
-            Pattern.compile("(?i)(^[^.]+|\\.(te?xt|[ct]sv|md|markdown|rst|org|tex|log))(\\.gz)?$");
     private static final Pattern OFFICE_TYPE = Pattern.compile("application/(epub|vnd\\.(openxmlformats|oasis))");
     private static final Pattern DATA_NAME =
             Pattern.compile("(?i)\\.(jsonl?|ndjson|xml|[ct]sv|plist|parquet)(\\.gz)?$");
@@ -96,12 +94,12 @@ public final class DocumentReader implements FormatReader {
                                 .matcher(DocumentText.read(head, start).type())
                                 .lookingAt();
             }
-            DocumentText text =
-                    DocumentText.read(new ContentHead(head.stream().readNBytes(FIRST_BYTES)), head.stream());
+            DocumentText text = DocumentText.read(
+                    new ContentHead(head.stream().readNBytes(FIRST_BYTES)).named(head.name()), head.stream());
             return switch (text.type()) {
                 case "application/x-ole-storage" -> isNamed;
                 case "text/plain", "text/csv" ->
-                    TEXT_NAME.matcher(head.name()).find()
+                    MarkupDetector.TEXT_NAME.matcher(head.name()).find()
                             && !text.text().isEmpty()
                             && !text.text().startsWith("#!")
                             && !UnreadContent.isTimelineNotice(head);
@@ -118,7 +116,7 @@ public final class DocumentReader implements FormatReader {
 
     /** Whether a file is JSON, XML or HTML, and does not have the name of a document either. */
     public static boolean isMarkup(ContentHead head) {
-        return (head.startsWith('{') || head.startsWith('[') || head.startsWith('<'))
+        return (MarkupDetector.isJson(head) || MarkupDetector.isXmlOrHtml(head))
                 && !isRtf(head)
                 && !OFFICE_NAME.matcher(head.name()).find();
     }
@@ -128,7 +126,7 @@ public final class DocumentReader implements FormatReader {
         sink.count("files");
         var file = new HashedFile(content.bytes(), content.size());
         byte[] first = file.readNBytes(FIRST_BYTES);
-        var head = new ContentHead(first);
+        var head = new ContentHead(first).named(content.path());
         if (UnreadContent.type(head).filter(UnreadContent.FINDER_NOTE::equals).isPresent()) {
             sink.count("finderNotes");
         } else if (isWebPageOfJson(content)) {

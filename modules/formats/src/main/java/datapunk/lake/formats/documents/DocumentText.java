@@ -90,10 +90,10 @@ public record DocumentText(String type, String text, boolean isSecret) {
         if (head.latin1(5).equals("{\\rtf")) {
             return "application/rtf";
         }
-        if (head.startsWith('{') || head.startsWith('[')) {
+        if (MarkupDetector.isJson(head)) {
             return "application/json";
         }
-        if (head.startsWith('<')) {
+        if (MarkupDetector.isXmlOrHtml(head)) {
             String begin = head.text()
                     .substring(0, Math.min(head.text().length(), 1000))
                     .toLowerCase(Locale.ROOT);

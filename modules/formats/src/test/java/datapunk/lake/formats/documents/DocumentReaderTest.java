@@ -168,6 +168,39 @@ final class DocumentReaderTest {
     }
 
     @Test
+    void aTextThatBeginsWithABracketIsADocument() throws IOException {
+        for (String text : List.of(
+                "[Draft] Dear Ada",
+                "[Home](https://example.org)",
+                "<3 you",
+                "[1] Smith",
+                "[ ] Buy tea",
+                "[2024-05-01] Rain",
+                "{name}, welcome",
+                "<ada> hello",
+                "<!-- toc -->\n# Plan",
+                "<p align=\"center\">Plan</p>",
+                "[",
+                "[[Plan]]" + " and more".repeat(900))) {
+            for (String name : List.of("a.txt", "a.md")) {
+                assertEquals(
+                        text,
+                        readAlone(name, "\uFEFF" + text)
+                                .all()
+                                .only(ObservationKind.DOCUMENT)
+                                .texts()
+                                .body());
+                assertText("text/plain", text, name, text);
+            }
+        }
+        String json = "[" + "{\"a\":true},".repeat(900) + "1]";
+        assertText("application/json", json, "a.txt", json);
+        assertText("application/json", "{}\n{}", "a.log", "{}\n{}");
+        assertText("application/xml", "<a>b</a>", "a", "<a>b</a>");
+        assertText("text/html", "Not found", "a.csv", "<!DOCTYPE html>Not found");
+    }
+
+    @Test
     void otherFilesOnTheirOwnAreRefused() throws IOException {
         Map<String, Object> files = Map.of(
                 "Records.json",
