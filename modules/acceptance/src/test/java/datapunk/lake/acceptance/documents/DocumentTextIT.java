@@ -168,12 +168,22 @@ final class DocumentTextIT {
 
     @Test
     void theTextIsHiddenAndDeletedWithItsEmailAlsoIfTheUploadWasNotKept() throws Exception {
-        JsonObject request =
-                http.transfer(new LakeHttp.Upload(writeMailbox(INVOICE))).put("keep", false);
+        Path mailbox = writeMailbox(INVOICE);
+        byte[] packed = MediaLake.tgz(Map.of(
+                "a.mbox",
+                Files.readAllBytes(mailbox),
+                "b.eml",
+                MediaLake.mail("Plain", "No file").getBytes(UTF_8)));
+        var upload = new LakeHttp.Upload(Files.write(mailbox.resolveSibling("mail.tgz"), packed));
+        JsonObject request = http.transfer(upload).put("keep", false);
         importId = new JsonObject(http.post("/api/imports", request).body()).getString("id");
         lake.awaitEnd(importId);
         lake.settle();
         String id = search("tuning").getFirst().getString("id");
+        var media = new MediaLake(lake);
+        assertEquals(1, media.count("media_file"), "only the copy of the email with a document is left");
+        assertArrayEquals(INVOICE, media.bytes("/api/documents/" + id + ".2/original"));
+        assertTrue(media.bytes("/api/documents/" + id + ".2/pages/1").length > 0);
 
         change("hide", id);
         assertEquals(List.of(List.of(), List.of()), List.of(search("tuning"), list("")));

@@ -38,12 +38,7 @@ public final class Maintenance implements AccountLanes.Task {
         }
         boolean changed = scan(owner, imports);
         changed |= copies.rewrite(owner);
-        if (workspace
-                .catalogue()
-                .read("documents_awaited", _ -> true, owner.shard())
-                .isEmpty()) {
-            changed |= copies.saveUploads(owner);
-        }
+        changed |= copies.saveUploads(owner);
         if (changed) {
             cleanup.removeOrphans(owner);
         }

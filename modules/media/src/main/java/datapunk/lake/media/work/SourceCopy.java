@@ -39,7 +39,7 @@ final class SourceCopy {
         PACKED,
         /** All files, because the source will be deleted. */
         SAVE,
-        /** Previews of photos and videos, and documents other than the text files of an archive or folder. */
+        /** Previews of photos and videos, emails with documents, and documents except the texts of an archive or folder. */
         PREVIEWS,
         /** All files of a copy that holds deleted data. */
         REWRITE
@@ -65,6 +65,7 @@ final class SourceCopy {
     private final List<UUID> unerased = new ArrayList<>();
     private final byte[] buffer = new byte[BUFFER];
     private Set<UUID> redacted = Set.of();
+    private Set<UUID> emailsWithDocuments = Set.of();
 
     SourceCopy(Workspace workspace, Owner owner, Source source, Mode mode) {
         this.workspace = workspace;
@@ -78,6 +79,10 @@ final class SourceCopy {
             return new Result(List.of(), List.of(), false);
         }
         redacted = workspace.redactedInCopies(owner);
+        if (mode == Mode.PREVIEWS) {
+            emailsWithDocuments = Set.copyOf(
+                    workspace.catalogue().read("copy_emails", row -> row.getUUID(0), owner.shard(), source.id()));
+        }
         try (var writer = new CopyWriter(workspace, owner);
                 Scratch scratch = workspace.scratch();
                 LocalCopy local = workspace.sources().fetch(source)) {
@@ -168,7 +173,10 @@ final class SourceCopy {
         }
     }
 
-    private static boolean isAlwaysSaved(Location location) {
+    private boolean isAlwaysSaved(Location location) {
+        if (location.isMail()) {
+            return emailsWithDocuments.contains(location.item());
+        }
         return location.isDocument()
                 && !(location.type().startsWith("text/") && location.where().contains("/"));
     }
