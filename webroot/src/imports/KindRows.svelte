@@ -1,10 +1,13 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
+  import { countKind } from '../api/lake'
   import type { ImportId } from '../api/types'
   import { count } from '../words/format'
-  import { type KindCount, kindName } from '../logic/kinds'
-  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import { addParts, type KindCount, kindName, PARTS } from '../logic/kinds'
   import { kinds } from '../state/kinds.svelte'
+  import { lake } from '../state/lake.svelte'
   import { w } from '../words'
+  import RemoveKindDialog from './RemoveKindDialog.svelte'
 
   interface Props {
     rows: KindCount[]
@@ -18,12 +21,26 @@
   /** The kind about which the dialog asks, or asked last. */
   let asked = $state('')
   let confirming = $state(false)
-  let attachments = $state(true)
   let busy = $state('')
+  /** The numbers of records in the kinds that have parts. */
+  let records = $state.raw<Record<string, number>>({})
+
+  const divisible = $derived(rows.filter((row) => row.name in PARTS))
+  /** Changes only with these counts, and not with every point that a phone sends. */
+  const version = $derived(JSON.stringify([divisible, without, id]))
+
+  $effect(() => {
+    void version
+    const stop = new AbortController()
+    Promise.all(untrack(() => divisible.map((row) => countKind(row.name, id, stop.signal)))).then(
+      (found) => (records = Object.fromEntries(found.flatMap((one) => Object.entries(one)))),
+      (e: unknown) => stop.signal.aborted || lake.report(e),
+    )
+    return () => stop.abort()
+  })
 
   function ask(name: string) {
     asked = name
-    attachments = true
     confirming = true
   }
 
@@ -35,9 +52,9 @@
 </script>
 
 <ul class="rows">
-  {#each rows as { name, count: n } (name)}
+  {#each addParts(rows, records, without) as { name, count: n, isPart } (name)}
     {@const isOut = without.includes(name)}
-    <li>
+    <li class:part={isPart}>
       <span>{kindName(name)} <span class="dim num">{isOut ? w.add.leftOutKind : count(n)}</span></span>
       {#if isOut && id !== undefined}
         <button class="link" disabled={!!busy} aria-label="{w.add.readKind}: {kindName(name)}" onclick={() => run(name, kinds.readAgain(name, [id]))}>{w.add.readKind}</button>
@@ -49,18 +66,12 @@
 </ul>
 
 {#if asked}
-  <ConfirmDialog bind:open={confirming} title={w.add.removeKindTitle(w.add.kinds[asked]?.within ?? asked)} confirm={w.add.removeKind} onconfirm={() => run(asked, kinds.remove(asked, id, asked === 'chats' && attachments))}>
-    {id === undefined ? w.add.removeKindText : w.add.removeKindOfText}
-    {#if asked === 'chats'}<label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.chatFiles}</label>{/if}
-  </ConfirmDialog>
+  <RemoveKindDialog bind:open={confirming} name={asked} {id} onconfirm={(attachments) => run(asked, kinds.remove(asked, id, attachments))} />
 {/if}
 
 <style>
-  label {
-    display: flex;
-    gap: var(--s8);
-    align-items: baseline;
-    margin-top: var(--s12);
+  .part > span {
+    padding-inline-start: var(--s16);
   }
 
   li {

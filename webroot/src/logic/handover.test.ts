@@ -65,6 +65,10 @@ describe('names', () => {
     const sidecars = file('a', { format: 'google-photos-sidecar', observations: { media: 3 } })
     expect(foundText([sidecars, file('b', { format: 'photo', observations: { media: 5 }, superseded: 2 })])).toBe(foundText([sidecars]))
   })
+  test('documents are counted beside other records', () => {
+    expect(foundText([file('a', { observations: { media: 12 } }), file('b', { observations: { document: 7 } })])).toBe('12 photos, 7 documents')
+    expect(sourceRows([], { document: 7 })).toEqual([{ name: 'Documents', years: '', text: '7 documents' }])
+  })
   test('repeated fixes count as one point', () => expect(foundText([file('a', { observations: { fix: 2 }, repeatedFixes: 1 })])).toBe('1 point'))
   test('contacts are listed in a result and among what is here', () => {
     expect(foundText([file('a.vcf', { read: 7, observations: { contact: 7 } })])).toBe('7 contacts')

@@ -80,10 +80,10 @@ export const hasOnlyDocuments = (kinds: Record<string, number>): boolean => Obje
 /** What was found, in words: "1.5 million points, 38 notes". */
 export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { format?: string; rejected?: number; repeatedFixes?: number })[]): string {
   const kinds = observationsOf(files)
-  if (hasOnlyDocuments(kinds)) return w.documents.count(kinds['document'] ?? 0)
+  const documents = kinds['document'] ? [w.documents.count(kinds['document'])] : []
   const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
   const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
-  const found = [...(points ? [w.add.points(points)] : []), ...others, ...(kinds['contact'] ? [w.add.contacts(kinds['contact'])] : [])]
+  const found = [...(points ? [w.add.points(points)] : []), ...others, ...documents, ...(kinds['contact'] ? [w.add.contacts(kinds['contact'])] : [])]
   return found.length || !read ? found.join(', ') : w.add.entries(read)
 }
 
@@ -191,5 +191,6 @@ export function sourceRows(sources: Source[], features: Record<string, number>):
   }
   const rows = [...byName].sort((a, b) => b[1].fixes - a[1].fixes).map(([name, s]) => ({ name, years: w.add.years(s.first, s.last), text: w.add.exactPoints(s.fixes) }))
   const contacts = features['contact'] ? [{ name: kindName('contacts'), years: '', text: w.add.contacts(features['contact']) }] : []
-  return [...rows, ...countsOf(features).map(([family, n]) => ({ name: w.entries.names[family], years: '', text: w.entries.many[family](n) })), ...contacts]
+  const documents = features['document'] ? [{ name: kindName('documents'), years: '', text: w.documents.count(features['document']) }] : []
+  return [...rows, ...countsOf(features).map(([family, n]) => ({ name: w.entries.names[family], years: '', text: w.entries.many[family](n) })), ...documents, ...contacts]
 }

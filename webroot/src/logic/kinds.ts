@@ -6,6 +6,19 @@ import { locale } from '../words/locale'
 export interface KindCount {
   name: string
   count: number
+  /** Whether the kind before it includes it. */
+  isPart?: boolean
+}
+
+/** The parts of kinds that can be removed on their own, each with the code under which it is counted. */
+export const PARTS: Record<string, Record<string, string>> = { web: { music: 'music', films: 'films' }, documents: { notes: 'note' } }
+
+/** Puts after each kind those of its parts that have records or were left out. */
+export function addParts(rows: KindCount[], records: Record<string, number>, without: string[]): KindCount[] {
+  return rows.flatMap((row) => {
+    const parts = Object.entries(PARTS[row.name] ?? {}).map(([name, code]) => ({ name, count: records[code] ?? 0, isPart: true }))
+    return [row, ...parts.filter((part) => part.count || without.includes(part.name))]
+  })
 }
 
 /** How many observations there are of each kind of data. The activities within points are no observations of their own. */

@@ -28,6 +28,8 @@
 
   const isSeveral = $derived(isSelection && ids.length > 1)
   const texts = $derived(isSeveral ? w.items.several : w.items)
+  const isContact = $derived(preview?.outcome.items[0]?.kind === 'contact')
+  const single = $derived(isConversation ? w.items.conversation : isContact ? w.items.contact : w.items)
   const files = $derived(preview?.outcome.files ?? [])
   const attached = $derived(preview?.outcome.attachments ?? { deleted: 0, kept: 0, shared: 0 })
   const choice = $derived([drops, attachments].join())
@@ -52,9 +54,9 @@
 </script>
 
 <dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="delete-item">
-  <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : (isConversation ? w.items.conversation : w.items).question(title)}</h2>
+  <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : single.question(title)}</h2>
   <div class="body">
-    <p>{isConversation ? w.items.conversation.effect : texts.effect}</p>
+    {#if preview}<p>{isSeveral ? texts.effect : single.effect}</p>{/if}
     {#if attached.deleted + attached.kept}
       <label><input type="checkbox" bind:checked={attachments} disabled={busy} data-testid="with-attachments" />{w.items.attachments(attached.deleted + attached.kept)}</label>
     {/if}

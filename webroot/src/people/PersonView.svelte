@@ -54,7 +54,7 @@
     {#if person?.cards.length}
       <span class="card-actions" role="group" aria-label={w.people.card}>
         <span class="small">{w.people.card}:</span>
-        <ItemActions ids={person.cards.map((card) => card.id)} title={person.cards[0]?.name || name} ondone={() => router.updateOn('people', { ...back, id: undefined })} />
+        <ItemActions ids={isContactId(person.id) ? [person.id] : person.contacts.map((contact) => contact.id)} title={person.cards[0]?.name || name} ondone={() => router.updateOn('people', { ...back, id: undefined })} />
       </span>
     {/if}
   </div>

@@ -27,6 +27,11 @@ export const items: typeof en = {
       external: 'Deine eigene Datei enthält einige davon weiterhin. Sie wird nie verändert.',
     },
   },
+  contact: {
+    question: (name) => (name ? `Kontaktkarte von „${name}“ endgültig löschen?` : 'Diese Kontaktkarte endgültig löschen?'),
+    effect:
+      'Nur die Kontaktkarte wird gelöscht, mit ihren anderen Versionen und deinen Verknüpfungen zu ihr. E-Mails, Chats, Termine und Fotos dieser Person bleiben, daher kann sie weiter unter Personen erscheinen. Spätere Importe überspringen die Karte. Bestehende Sicherungen enthalten sie weiterhin.',
+  },
   conversation: {
     kind: 'Unterhaltung',
     hide: 'Unterhaltung ausblenden',

@@ -305,6 +305,9 @@ export const add = {
     contacts: { name: 'Contacts', within: 'contacts', about: 'Address books' },
     web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes, PDFs, office and text files' },
+    music: { name: 'Music', within: 'music', about: 'Music, podcasts and audiobooks' },
+    films: { name: 'Films and videos', within: 'films and videos', about: 'What you have watched' },
+    notes: { name: 'Notes', within: 'notes', about: 'Imported notes' },
     devices: { name: 'Devices', within: 'device data', about: 'Settings, apps and battery' },
   } as Record<string, { name: string; within: string; about: string }>,
   kindsTitle: 'Data types to import',
@@ -317,8 +320,16 @@ export const add = {
   readKind: 'Import',
   removeKind: 'Remove',
   removeKindTitle: (name: string) => `Remove ${name}?`,
-  removeKindText: 'All records of this type will be removed. Other data is not affected. You can import them again as long as the original files exist.',
-  removeKindOfText: 'Records of this type that came only from these files will be removed. Other data is not affected. You can import them again as long as the original files exist.',
+  removeKindText: 'These records will be removed, including hidden ones and earlier versions:',
+  removeKindOfText: 'These records came only from these files, and will be removed:',
+  restoreKindText: 'You can import them again as long as the original files exist. What a connected device has sent cannot be restored.',
+  removesNothing: 'No records will be removed. Those that another import also has are kept.',
+  countingKind: 'Counting the records…',
+  /** Where the names of search results do not fit. */
+  removedRecords: {
+    fix: 'Points', activity_sample: 'Detected activities', place: 'Saved places', memory: 'Imported trips', album: 'Albums', music: 'Music and podcasts',
+    media: 'Photos, videos and their sidecars', chat: 'Chat messages', device_state: 'Device states',
+  } as Record<string, string>,
   removedKind: (name: string, n: number) => `${name}: ${plural(n, 'record')} removed.`,
 
   // The account of an import

@@ -27,6 +27,11 @@ export const items = {
       external: 'Your own file still contains some of them. The lake never modifies it.',
     },
   },
+  contact: {
+    question: (name: string) => (name ? `Delete the contact card of “${name}” permanently?` : 'Delete this contact card permanently?'),
+    effect:
+      'Only the contact card is deleted, with its other versions and the links that you made to it. This person’s emails, chats, appointments and photos stay, so People may still list them. Later imports skip the card. Existing backups still contain it.',
+  },
   conversation: {
     kind: 'Conversation',
     hide: 'Hide conversation',

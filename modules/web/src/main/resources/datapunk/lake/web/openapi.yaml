@@ -3233,7 +3233,8 @@ paths:
       x-access: member
       summary: Hide items until they are restored.
       description: |
-        An ID stands for its whole entry. If any is unknown, the reply is `item-unknown` (404) and nothing changes.
+        An ID stands for its whole entry, or for all cards of a contact.
+        If any is unknown, the reply is `item-unknown` (404) and nothing changes.
       requestBody:
         required: true
         content:

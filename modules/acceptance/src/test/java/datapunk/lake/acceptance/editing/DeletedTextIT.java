@@ -5,17 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +86,7 @@ class DeletedTextIT {
     }
 
     private void delete(String id) {
-        post("/api/items/delete", JsonObject.of("ids", List.of(id), "originals", "drop"));
+        post("/api/items/delete", JsonObject.of("ids", List.of(id), "originals", "drop", "attachments", true));
     }
 
     private LakeHttp.Upload write(String name, String text) {
@@ -133,6 +139,47 @@ class DeletedTextIT {
         assertStored("vexpiet", "quarantine.fragment");
         lake.client.remove("chats", Optional.empty());
         assertGone("vexpiet");
+    }
+
+    @Test
+    void archivesOfChatsLeaveNoNameOrRejectedLine() throws IOException {
+        byte[] telegram = """
+        {"name": "vexrita", "type": "personal_chat", "id": 7, "messages": [
+          {"id": 1, "type": "message", "date": "2024-03-13T10:00:00", "from": "vexrita", "from_id": "user7", "text": "Hi"},
+          {"id": 2, "type": "message", "date": "never", "from": "vexrita", "from_id": "user7", "text": "Bye"}]}
+        """.getBytes(StandardCharsets.UTF_8);
+        String whatsapp = Files.readString(writeChat("vexrita").file())
+                + "16/03/2024, 10:04 - Ada: IMG-20240316-WA0001.jpg (file attached)\n";
+        byte[] photo = TestPhoto.at("2024-03-16T10:00:00Z").bytes();
+        for (Map<String, byte[]> files : List.of(
+                Map.of("vexrita/result.json", telegram),
+                Map.of(
+                        "WhatsApp Chat with vexrita.txt",
+                        whatsapp.getBytes(StandardCharsets.UTF_8),
+                        "IMG-20240316-WA0001.jpg",
+                        photo))) {
+            http.upload(new LakeHttp.Upload(
+                    Files.write(folder.resolve("Chat with vexrita.zip"), MediaLake.zip(ZipEntry.STORED, files))));
+            assertStored("vexrita", "quarantine.fragment");
+            delete(findFirst("/api/chats", "conversations"));
+            assertGone("vexrita");
+        }
+    }
+
+    @Test
+    void aQuarantinedBatchGoesWithOneOfItsPlays() {
+        String key = post("/api/live/devices", JsonObject.of("name", "Player", "app", "listenbrainz"))
+                .getString("key");
+        http.send(lake.request("/1/submit-listens")
+                .setHeader("Authorization", "Token " + key)
+                .POST(HttpRequest.BodyPublishers.ofString("""
+        {"listen_type": "import", "payload": [
+          {"listened_at": 1709546400, "track_metadata": {"artist_name": "Ada", "track_name": "vexsong"}},
+          {"track_metadata": {"artist_name": "Ada", "track_name": "No time"}}]}
+        """)));
+        assertStored("vexsong", "rejected_message.message");
+        delete(findFirst("/api/search?mode=words&q=vexsong", "results"));
+        assertGone("vexsong");
     }
 
     private static JsonObject createMessage(int minute, String text, String quoted) {

@@ -96,12 +96,45 @@ class RemovalPageIT extends BrowserTestCase {
             session.awaitText("Restored.");
 
             session.go("#/people").awaitText("Maren Holm").click();
+            session.byTestId("open-delete-item").click();
+            assertThat(session.byTestId("delete-item")).containsText("Only the contact card is deleted");
+            session.screenshot("delete-contact");
+            session.page.keyboard().press("Escape");
             session.byTestId("hide-item").click();
             session.awaitText("No people yet");
 
             session.go("#/mail").awaitText("Honey").click();
             delete(session, "Your own file still contains it.");
             assertThat(session.page).hasURL(Pattern.compile("#/mail$"));
+        }
+    }
+
+    @Test
+    void theDialogListsWhatAKindIncludesAndMusicGoesAlone(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("MyActivity.json"), KindPartsIT.ACTIVITY);
+        Files.writeString(folder.resolve("List.json"), KindPartsIT.NOTE);
+        Files.writeString(folder.resolve("letter.txt"), "Dear Sam");
+        load(folder);
+        try (BrowserSession session = open(Screen.PHONE, "#/add")) {
+            assertThat(session.page.locator("table.here")).containsText("1 document");
+            session.screenshot("imported-documents");
+            session.go("#/settings/data").byTestId("remove-notes").scrollIntoViewIfNeeded();
+            session.screenshot("kind-parts");
+            session.byTestId("remove-web").click();
+            Locator rows = session.byTestId("removal-preview").locator("li");
+            assertThat(rows).hasText(new String[] {"Music and podcasts 2", "Films and videos 1", "Searches 1"});
+            session.assertAccessible();
+            session.screenshot("remove-kind");
+            session.page.keyboard().press("Escape");
+
+            session.byTestId("remove-music").click();
+            assertThat(rows).hasText(new String[] {"Music and podcasts 2"});
+            session.page.locator("dialog[open]").getByTestId("confirm").click();
+            session.awaitText("Music: 2 records removed.");
+            assertThat(session.byTestId("remove-music")).isHidden();
+            assertThat(session.byTestId("remove-films")).isVisible();
+            session.button("Undo").click();
+            assertThat(session.byTestId("remove-music")).isVisible();
         }
     }
 }

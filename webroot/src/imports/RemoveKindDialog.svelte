@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { errorText } from '../api/http'
+  import { countKind } from '../api/lake'
+  import type { ImportId } from '../api/types'
+  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import { kindName as measurementName } from '../vitals/units'
+  import { w } from '../words'
+  import { count } from '../words/format'
+
+  interface Props {
+    open: boolean
+    name: string
+    id: ImportId | undefined
+    onconfirm: (withAttachments: boolean) => void
+  }
+  /** Lists what removing a kind of data takes, and asks for confirmation. */
+  let { open = $bindable(), name, id, onconfirm }: Props = $props()
+
+  let records = $state.raw<[kind: string, count: number][] | undefined>()
+  let error = $state('')
+  let attachments = $state(true)
+
+  $effect(() => {
+    if (!open) return
+    const stop = new AbortController()
+    records = undefined
+    error = ''
+    attachments = true
+    countKind(name, id, stop.signal).then(
+      (found) => (records = Object.entries(found).sort((a, b) => b[1] - a[1])),
+      (e: unknown) => {
+        if (!stop.signal.aborted) error = errorText(e)
+      },
+    )
+    return () => stop.abort()
+  })
+
+  function nameRecords(kind: string): string {
+    // Removing photos takes only the albums among the memories, and removing places only the trips.
+    const code = kind === 'memory' && name === 'photos' ? 'album' : kind
+    return w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? measurementName(code)
+  }
+</script>
+
+<ConfirmDialog bind:open title={w.add.removeKindTitle(w.add.kinds[name]?.within ?? name)} confirm={w.add.removeKind} disabled={!records} onconfirm={() => onconfirm(name === 'chats' && attachments)}>
+  <div class="preview" aria-live="polite" data-testid="removal-preview">
+    {#if error}
+      <p class="wrong">{error}</p>
+    {:else if !records}
+      <p class="dim">{w.add.countingKind}</p>
+    {:else if records.length}
+      <p>{id === undefined ? w.add.removeKindText : w.add.removeKindOfText}</p>
+      <ul class="rows">
+        {#each records as [kind, n] (kind)}<li><span>{nameRecords(kind)}</span> <span class="num">{count(n)}</span></li>{/each}
+      </ul>
+      <p class="dim">{w.add.restoreKindText}</p>
+    {:else}
+      <p>{w.add.removesNothing}</p>
+    {/if}
+  </div>
+  {#if name === 'chats'}<label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.chatFiles}</label>{/if}
+</ConfirmDialog>
+
+<style>
+  .preview {
+    display: grid;
+    gap: var(--s12);
+  }
+
+  li {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s16);
+    padding-block: var(--s4);
+  }
+
+  .num {
+    white-space: nowrap;
+  }
+
+  label {
+    display: flex;
+    gap: var(--s8);
+    align-items: baseline;
+    margin-top: var(--s12);
+  }
+</style>
