@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
@@ -49,6 +50,7 @@ final class MemoryStore {
     final AtomicInteger ledgerReads = new AtomicInteger();
 
     void answer(Bus bus) {
+        bus.answer(RereadApi.FIND_FOLDER, folder -> Future.succeededFuture(new RereadApi.FolderId(folder.id())));
         bus.answer(StoreWriteApi.OPEN_IMPORT, o -> {
             open.put(o.id(), o);
             return Future.succeededFuture(o);

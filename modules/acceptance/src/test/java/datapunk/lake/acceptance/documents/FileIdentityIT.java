@@ -206,6 +206,30 @@ class FileIdentityIT {
         assertServed(scan);
     }
 
+    private Path writeFolder(String name, byte[] statement) throws IOException {
+        Path file = Files.write(Files.createDirectories(folder.resolve(name)).resolve("account.txt"), statement);
+        return Files.setLastModifiedTime(file, FileTime.fromMillis(0)).getParent();
+    }
+
+    @Test
+    void foldersWhoseFilesAgreeInNameSizeAndTimeAreAllRead() throws Exception {
+        lake.switchTo(lake.localKey());
+        byte[][] files = {writeStatement(5), writeStatement(6), writeStatement(7), writeStatement(8)};
+        lake.load(writeFolder("2021", files[0]), writeFolder("2022", files[1]));
+        lake.load(writeFolder("other/2021", files[2]));
+        change("hide", assertServed(files[0], files[1], files[2]).values().toArray(String[]::new));
+        String id = lake.load(writeFolder("2021", files[3])).getString("id");
+
+        long readings = media.count("reading");
+        lake.load(folder.resolve("2021"));
+        writeFolder("2021", files[3]);
+        var reread = media.http().post("/api/imports/" + id + "/reread", JsonObject.of());
+        lake.awaitEnd(new JsonObject(reread.body()).getString("id"));
+        lake.settle();
+        assertEquals(readings, media.count("reading"), "a repeated import and a re-read find the earlier result");
+        change("hide", assertServed(files[3]).get(hash(files[3])));
+    }
+
     @Test
     void aFileThatWasOverwrittenIsServedOnlyAsItsNewDocument() throws Exception {
         lake.switchTo(lake.localKey());

@@ -23,7 +23,24 @@ public final class RereadApi {
     /** Remembers that no current reader can read these contents either. */
     public static final Call<ConfirmUnread, Done> CONFIRM_UNREAD = new Call<>("store.readings.confirm", SHORT);
 
+    /** The ID under which the same files of a folder were read before. */
+    public static final Call<FindFolder, FolderId> FIND_FOLDER = new Call<>("store.readings.folder", SHORT);
+
     private RereadApi() {}
+
+    /**
+     * Describes the files of one format in a folder that is imported by path.
+     *
+     * @param id their ID if they are new. Its first half depends only on their names, sizes and times.
+     * @param line their path in the import report
+     * @param file the full path of one file in the folder
+     * @param changed when any file in the folder was last written, renamed or replaced, in UTC milliseconds
+     */
+    public record FindFolder(Owner owner, UUID importId, UUID id, String line, String file, long changed)
+            implements BusMessage {}
+
+    /** The earlier ID, or else the new one. */
+    public record FolderId(UUID id) implements BusMessage {}
 
     /**
      * Asks what can be read better now.

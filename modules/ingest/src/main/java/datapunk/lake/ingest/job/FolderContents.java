@@ -1,13 +1,15 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
-import datapunk.lake.bus.store.StoreWriteApi.InputPath;
+import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.ingest.job.ImportVisitor.LedgerLines;
+import datapunk.lake.ingest.source.FolderIdentity;
 import datapunk.lake.ingest.source.InputExports;
 import datapunk.lake.ingest.source.InputFile;
 import java.util.LinkedHashMap;
@@ -24,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class FolderContents {
     private final LedgerLines lines;
-    private final List<InputPath> inputs;
+    private final FolderIdentity identity;
     private final InputExports exports;
     private final SequencedMap<String, Part> parts = new LinkedHashMap<>();
 
-    /** @param inputs all files of the import */
-    FolderContents(LedgerLines lines, List<InputPath> inputs) {
+    FolderContents(LineOpener lines, OpenImport request) {
         this.lines = lines;
-        this.inputs = inputs;
-        this.exports = new InputExports(inputs, lines::throwIfCancelled);
+        this.identity = new FolderIdentity(
+                request, folder -> lines.ask(RereadApi.FIND_FOLDER, folder).id());
+        this.exports = new InputExports(request.inputs(), lines::throwIfCancelled);
     }
 
     /** The export that a file of the import belongs to. */
@@ -55,7 +57,7 @@ final class FolderContents {
     }
 
     private Part open(ContentInfo info) {
-        UUID content = InputFile.folderContentId(inputs, info.path());
+        UUID content = identity.identify(info.path());
         FileState state;
         try {
             state = lines.open(content, info);

@@ -66,7 +66,7 @@ final class ImportJob {
         this.committer = new ChunkCommitter(context, request, stageProgress, retrier, failedFiles).startingFrom(before);
         this.inputs = new JobInputs(context, request.inputs(), retrier, cancellation);
         this.lines = new LineOpener(context, request, retrier, committer, cancellation);
-        this.folders = new FolderContents(lines, request.inputs());
+        this.folders = new FolderContents(lines, request);
     }
 
     /** Makes the job record each file before it reads it, and finish the one before. Call it before {@link #run}. */

@@ -100,13 +100,12 @@ public final class InputFile {
     }
 
     /**
-     * The id of a content that is made of files of a folder. It changes with any name, size or time in the folder, because
-     * hashing all of its photos would take hours.
+     * A hash of the names, sizes and times in a folder, from which {@link FolderIdentity} makes the id of a content.
      *
      * @param inputs all files of an import
      * @param contentPath path as the {@link ContentVisitor} gets it; it begins with the name of the folder
      */
-    public static UUID folderContentId(List<StoreWriteApi.InputPath> inputs, String contentPath) {
+    static UUID folderContentId(List<StoreWriteApi.InputPath> inputs, String contentPath) {
         int folder = contentPath.indexOf('/') + 1;
         var hash = new Sha256();
         for (StoreWriteApi.InputPath input : inputs) {

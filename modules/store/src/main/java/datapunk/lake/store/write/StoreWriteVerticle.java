@@ -107,6 +107,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(FolderStoreApi.ADD_KNOWN, folders::know);
         answerRead(RereadApi.LIST_OUTDATED, writer::outdated);
         answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
+        answer(RereadApi.FIND_FOLDER, writer::findFolder);
         answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,

@@ -3,7 +3,10 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.RereadApi.ConfirmUnread;
+import datapunk.lake.bus.store.RereadApi.FindFolder;
+import datapunk.lake.bus.store.RereadApi.FolderId;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
 import datapunk.lake.bus.store.StoreApi;
@@ -364,6 +367,23 @@ public final class StoreWriter implements AutoCloseable {
     /** Contents that the current readers may understand better. */
     public OutdatedReadings outdated(ListOutdated asked) throws SQLException {
         return writeConnections.read(c -> new Readings(c, asked.owner().shard()).outdated(asked));
+    }
+
+    /** See {@link RereadApi#FIND_FOLDER}. */
+    public FolderId findFolder(FindFolder folder) throws SQLException {
+        long listing = folder.id().getMostSignificantBits();
+        List<UUID> earlier = writeConnections.read(c -> new Statements(c, StoreWriter.class)
+                .queryList(
+                        "folder_content",
+                        UUID.class,
+                        folder.owner().shard(),
+                        folder.importId(),
+                        new UUID(listing, 0),
+                        new UUID(listing, -1),
+                        folder.line(),
+                        folder.file(),
+                        folder.changed()));
+        return new FolderId(earlier.isEmpty() ? folder.id() : earlier.getFirst());
     }
 
     /** Remembers that no current reader can read these contents. */
