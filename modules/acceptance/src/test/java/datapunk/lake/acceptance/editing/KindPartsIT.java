@@ -2,6 +2,7 @@ package datapunk.lake.acceptance.editing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.Takeout;
@@ -94,6 +95,13 @@ class KindPartsIT {
         assertEquals(1, remove("notes", Optional.empty()));
         assertEquals("{document=1}", count("documents"));
         reread(id, "notes");
-        assertEquals(2, remove("documents", Optional.empty()));
+        try (var program = new LakeProgram(lake.dataFolder(), lake.database().url())) {
+            String account =
+                    lake.database().queryText("select name from account where shard_key = " + lake.readAccountId());
+            LakeProgram.assertPrints(
+                    0,
+                    "This removes:\n  document: 1 record\n  note: 1 record\n2 records removed.",
+                    program.run("remove", "documents", "--account", account));
+        }
     }
 }
