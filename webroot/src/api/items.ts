@@ -11,15 +11,17 @@ const PER_REQUEST = 100
 
 async function change(action: string, ids: string[], more = {}): Promise<Outcome> {
   const items: RemovedItem[] = []
+  const copies: Outcome['copies'] = []
   const files = new Map<string, AffectedFile>()
   const attachments = { deleted: 0, kept: 0, shared: 0 }
   for (let from = 0; from < ids.length; from += PER_REQUEST) {
     const outcome = (await (await postJson(`/api/items/${action}`, { ids: ids.slice(from, from + PER_REQUEST), zone: viewerZone(), ...more })).json()) as Outcome
     items.push(...outcome.items)
+    copies.push(...outcome.copies)
     for (const name of ['deleted', 'kept', 'shared'] as const) attachments[name] += outcome.attachments[name]
     for (const file of outcome.files) files.set(`${file.action} ${file.bytes} ${file.name}`, file)
   }
-  return { items, files: [...files.values()], attachments }
+  return { items, files: [...files.values()], attachments, copies }
 }
 
 export const hideItems = (ids: string[]): Promise<Outcome> => change('hide', ids)

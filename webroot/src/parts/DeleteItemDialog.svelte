@@ -63,6 +63,9 @@
     {#if attached.shared}<p class="dim">{w.items.sharedAttachments(attached.shared)}</p>{/if}
     <div aria-live="polite">
       {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{texts.checking}</p>{/if}
+      {#each preview?.outcome.copies ?? [] as copy, i (i)}
+        <p><b title={copy.name}>{fileName(copy.name)}</b><br />{copy.removed ? w.items.copy.deleted : copy.email === null ? w.items.copy.stays : w.items.copy.staysAttached(copy.email)}</p>
+      {/each}
       {#each files as file, i (i)}
         <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{texts.files[file.action]} {losesData(file) ? w.settings.deletion.lost : ''}</p>
       {/each}

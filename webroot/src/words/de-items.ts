@@ -41,6 +41,11 @@ export const items: typeof en = {
     effect: 'Alle ihre Nachrichten und Anrufe werden gelöscht. Spätere Importe überspringen sie, auch neuere Nachrichten. Bestehende Sicherungen enthalten sie weiterhin.',
   },
   attachments: (n) => (n === 1 ? 'Auch den Anhang löschen' : `Auch die ${count(n)} Anhänge löschen`),
+  copy: {
+    deleted: 'Diese identische Kopie wird ebenfalls gelöscht.',
+    stays: 'Diese identische Kopie bleibt unter Dokumente.',
+    staysAttached: (subject) => `Diese identische Kopie bleibt, bis ihre E-Mail${subject && ` „${subject}“`} gelöscht wird.`,
+  },
   sharedAttachments: (n) =>
     n === 1 ? 'Ein Anhang bleibt, weil eine andere Nachricht ihn verwendet oder er aus einer anderen Quelle stammen kann.' : `${count(n)} Anhänge bleiben, weil andere Nachrichten sie verwenden oder sie aus anderen Quellen stammen können.`,
   chatFiles: 'Auch ihre Bilder und Dateien entfernen, sofern sie nicht zusätzlich aus einer anderen Quelle importiert wurden',

@@ -41,6 +41,11 @@ export const items = {
     effect: 'All its messages and calls are deleted. Later imports skip it, including newer messages. Existing backups still contain it.',
   },
   attachments: (n: number) => (n === 1 ? 'Also delete the attachment' : `Also delete the ${count(n)} attachments`),
+  copy: {
+    deleted: 'This identical copy is deleted too.',
+    stays: 'This identical copy stays in Documents.',
+    staysAttached: (subject: string) => `This identical copy stays until you delete its email${subject && ` “${subject}”`}.`,
+  },
   sharedAttachments: (n: number) =>
     n === 1 ? 'One attachment stays, because another message uses it or it may come from elsewhere.' : `${count(n)} attachments stay, because other messages use them or they may come from elsewhere.`,
   chatFiles: 'Also remove their pictures and files, unless they were imported from elsewhere too',

@@ -8254,8 +8254,18 @@ components:
         removed: {type: string, format: date-time, description: When it was hidden or deleted.}
     ItemOutcome:
       type: object
-      required: [items, files, attachments]
+      required: [items, files, attachments, copies]
       properties:
+        copies:
+          type: array
+          description: At most 100 other documents and attachments with the same bytes as a hidden or deleted one.
+          items:
+            type: object
+            required: [name, email, removed]
+            properties:
+              name: {type: string}
+              email: {type: [string, 'null'], description: The subject of the email that it is attached to.}
+              removed: {type: boolean, description: Whether it goes too. An attachment goes only with its email.}
         attachments: {$ref: '#/components/schemas/AttachmentOutcome'}
         items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
         files:

@@ -13,6 +13,7 @@ import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.sample.PdfWriter;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,11 +93,12 @@ class FileIdentityIT {
         return report.getString("id");
     }
 
-    /** Returns the IDs of the account's items, none of which has a time. */
+    /** Returns the IDs of the account's items that have no time. */
     private static List<String> listIds() {
         String ids = lake.database()
-                .queryText("select coalesce(string_agg(distinct id::text, ' '), '') from item where shard_key = "
-                        + lake.readAccountId());
+                .queryText(
+                        "select coalesce(string_agg(distinct id::text, ' '), '') from item where t = '-infinity' and shard_key = "
+                                + lake.readAccountId());
         return Stream.of(ids.split(" "))
                 .filter(id -> !id.isEmpty())
                 .map(id -> new ItemId(ItemId.NO_TIME, UUID.fromString(id)).text())
@@ -189,6 +192,32 @@ class FileIdentityIT {
                                 THIRD)),
                 true);
         assertEquals(id, assertServed(THIRD, fourth).get(hash(THIRD)));
+    }
+
+    @Test
+    void identicalDocumentsAreRemovedAsOneAndDoNotReturnUnderANewName() throws Exception {
+        upload(
+                "all.zip",
+                zip(DEFLATED, Map.of("result.txt", FIRST, "result (1).txt", FIRST, "2/result.txt", SECOND)),
+                true);
+        String id = media.url("document", "result (1).txt").replace("/api/media/", "");
+        change("hide", id);
+        assertServed(SECOND);
+        change("restore", id);
+        assertServed(FIRST, FIRST, SECOND);
+
+        String email =
+                "From: a@example.org\nTo: b@example.org\nMessage-ID: <1@example.org>\nDate: 1 Feb 2020 10:00:00 +0000\nSubject: Results\n"
+                        + "Content-Disposition: attachment; filename=lab.txt\nContent-Transfer-Encoding: base64\n\n"
+                        + Base64.getMimeEncoder().encodeToString(FIRST);
+        upload("lab.eml", email.getBytes(UTF_8), true);
+        assertEquals(
+                JsonArray.of(
+                        JsonObject.of("name", "lab.txt", "email", "Results", "removed", false),
+                        JsonObject.of("name", "result.txt", "email", null, "removed", true)),
+                change("delete", id).getJsonArray("copies"));
+        upload("renamed.txt", FIRST, true);
+        assertServed(SECOND);
     }
 
     @Test

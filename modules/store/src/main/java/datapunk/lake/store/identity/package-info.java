@@ -1,4 +1,4 @@
-/** Keeps different files and emails apart, and finds the copies of a document. */
+/** Keeps different files and emails apart. */
 @NullMarked
 package datapunk.lake.store.identity;
 

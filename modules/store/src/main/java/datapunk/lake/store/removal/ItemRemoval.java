@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
+import datapunk.lake.bus.store.removal.RemovalApi.Copy;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.model.ObservationKind;
@@ -59,6 +60,7 @@ final class ItemRemoval {
     private final RemovedList list;
     private final ConversationMarks conversations;
     private final ChatAttachments attachments;
+    private final DocumentCopies documents;
 
     ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
         this.connection = connection;
@@ -68,6 +70,7 @@ final class ItemRemoval {
         this.list = new RemovedList(connection, shard);
         this.conversations = new ConversationMarks(statements, shard);
         this.attachments = new ChatAttachments(statements, shard);
+        this.documents = new DocumentCopies(statements, shard);
         Locks.deletion(connection, shard);
     }
 
@@ -75,11 +78,12 @@ final class ItemRemoval {
     Outcome hide(Map<ItemId, List<ItemId>> entries) throws SQLException {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, false, parts);
+        List<Copy> copies = documents.describe(entries.keySet());
         hide(parts);
         for (ItemId entry : entries.keySet()) {
             conversations.forEachPortion(conversations.listMarked(entry), this::hide);
         }
-        return new Outcome(removed, List.of(), Attachments.NONE);
+        return new Outcome(removed, List.of(), Attachments.NONE, copies);
     }
 
     private void hide(List<Part> parts) throws SQLException {
@@ -98,6 +102,7 @@ final class ItemRemoval {
     Outcome delete(Map<ItemId, List<ItemId>> entries, RemovalApi.Delete asked) throws SQLException {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, true, parts);
+        List<Copy> copies = documents.describe(entries.keySet());
         String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
         Map<UUID, String> files = attachments.findOfEntries(ids);
         Map<UUID, Long> readings = new TreeMap<>();
@@ -134,7 +139,10 @@ final class ItemRemoval {
         quarantine.clearMessagesOfItems();
         change.builder().erase();
         return new Outcome(
-                removed, new AffectedFiles(connection, shard).ofItems(ids, all, media, asked.originals()), counts);
+                removed,
+                new AffectedFiles(connection, shard).ofItems(ids, all, media, asked.originals()),
+                counts,
+                copies);
     }
 
     /** Marks attachments as deleted parts of the entries of their messages. */
@@ -205,7 +213,7 @@ final class ItemRemoval {
         if (restored.stream().anyMatch(Removed::deleted)) {
             new Statements(connection, TransactionChange.class).update("deletion_taken_back", shard);
         }
-        return new Outcome(restored, List.of(), Attachments.NONE);
+        return new Outcome(restored, List.of(), Attachments.NONE, List.of());
     }
 
     /** See {@link ExportApi#IMPORT_MARKS}. */
@@ -274,7 +282,11 @@ final class ItemRemoval {
     private List<Removed> mark(Map<ItemId, List<ItemId>> entries, boolean deleted, List<Part> parts)
             throws SQLException {
         List<Removed> removed = new ArrayList<>();
+        Set<UUID> markedCopies = new HashSet<>();
         for (var entry : entries.entrySet()) {
+            if (markedCopies.contains(entry.getKey().item())) {
+                continue;
+            }
             String id = entry.getKey().text();
             List<Part> found = Part.read(statements, "hidden_parts", shard, id);
             for (ItemId item : entry.getValue()) {
@@ -285,8 +297,14 @@ final class ItemRemoval {
                 found.addAll(Part.read(
                         statements, "replaced_parts", shard, part.stream().id(), part.id(), part.time()));
             }
+            List<Part> copies = documents.find(found);
+            found.addAll(copies);
             for (Part part : found) {
                 mark(part, id, deleted);
+            }
+            if (!copies.isEmpty()) {
+                documents.extendMarks(id);
+                copies.forEach(copy -> markedCopies.add(copy.id()));
             }
             Optional<Part> last = entry.getKey().hasTime()
                     ? Optional.empty()

@@ -34,6 +34,7 @@ final class ItemsText {
         List<String> lines = new ArrayList<>(objects(reply, "items")
                 .map(item -> (item.getBoolean("deleted") ? "Already deleted: " : "Hidden: ") + describe(item))
                 .toList());
+        describeCopies(reply, "Also hidden").forEach(lines::add);
         lines.add("To undo: " + CommandName.with("items restore ID"));
         return lines;
     }
@@ -53,7 +54,22 @@ final class ItemsText {
         List<String> attachments = done
                 ? AttachmentsText.describe(reply, "Also deleted", adviseOnKept(reply))
                 : AttachmentsText.describe(reply, "Will also be deleted", "To delete them too, add --attachments.");
-        return Stream.concat(Stream.concat(items, attachments.stream()), files).toList();
+        Stream<String> copies = describeCopies(reply, done ? "Also deleted" : "Will also be deleted");
+        return Stream.of(items, copies, attachments.stream(), files)
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    private static Stream<String> describeCopies(JsonObject reply, String removal) {
+        return objects(reply, "copies").map(copy -> {
+            String name = TextFormat.line(copy.getString("name"), TITLE_WIDTH);
+            if (copy.getBoolean("removed")) {
+                return removal + ": the identical copy " + name;
+            }
+            String email = copy.getString("email");
+            return "An identical copy stays: " + name
+                    + (email == null ? "" : ", attached to the email \"" + TextFormat.line(email, TITLE_WIDTH) + "\"");
+        });
     }
 
     /** A deleted message no longer names its files, but a conversation does. */
@@ -90,6 +106,6 @@ final class ItemsText {
     }
 
     private static Stream<JsonObject> objects(JsonObject reply, String name) {
-        return reply.getJsonArray(name).stream().map(JsonObject.class::cast);
+        return reply.getJsonArray(name, JsonArray.of()).stream().map(JsonObject.class::cast);
     }
 }

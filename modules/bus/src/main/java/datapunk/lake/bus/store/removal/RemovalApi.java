@@ -92,8 +92,16 @@ public final class RemovalApi {
     }
 
     /** The entries that changed, and the imported files that contain the deleted ones. */
-    public record Outcome(List<Removed> items, List<AffectedFile> files, Attachments attachments)
+    public record Outcome(List<Removed> items, List<AffectedFile> files, Attachments attachments, List<Copy> copies)
             implements BusMessage {}
+
+    /**
+     * A document or an attachment with the same bytes as one that is hidden or deleted.
+     *
+     * @param email the subject of the email that it is attached to, if any
+     * @param removed whether it goes too
+     */
+    public record Copy(String name, Optional<String> email, boolean removed) {}
 
     /**
      * What became of the attachments of deleted messages.
