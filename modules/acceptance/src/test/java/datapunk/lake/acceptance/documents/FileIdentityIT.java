@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -235,6 +236,38 @@ class FileIdentityIT {
         assertServed(scan);
     }
 
+    /** Changes the account's rows to what an older release has stored. */
+    private static void update(String change) throws SQLException {
+        try (var connection = lake.database().connect();
+                var statement = connection.createStatement()) {
+            statement.execute(change + " where shard_key = " + lake.readAccountId());
+        }
+    }
+
+    @Test
+    void theItemsLocationsAndMarksOfOlderReleasesStayValid() throws Exception {
+        upload("statement.txt", FIRST, true);
+        String id = assertServed(FIRST).get(hash(FIRST));
+        update("update item set attributes = attributes - 'content hashes'");
+        String second = upload("statement.txt", SECOND, true);
+        update("update media_file set checksum = null, item = '"
+                + ItemId.parse(id).orElseThrow().item() + "'");
+        reread(second);
+        assertEquals(id, assertServed(FIRST, SECOND).get(hash(FIRST)));
+        assertEquals(2, media.count("media_file where shard_key = " + lake.readAccountId()));
+
+        change("delete", id);
+        update("update removed_item set family = null, checksums = '{}', copies = false");
+        upload("all.zip", zip(DEFLATED, Map.of("1/statement.txt", THIRD, "2/statement.txt", FIRST)), true);
+        assertServed(SECOND);
+    }
+
+    private static void reread(String id) {
+        var started = media.http().post("/api/imports/" + id + "/reread", JsonObject.of());
+        lake.awaitEnd(new JsonObject(started.body()).getString("id"));
+        lake.settle();
+    }
+
     private Path writeFolder(String name, byte[] statement) throws IOException {
         Path file = Files.write(Files.createDirectories(folder.resolve(name)).resolve("account.txt"), statement);
         return Files.setLastModifiedTime(file, FileTime.fromMillis(0)).getParent();
@@ -252,9 +285,7 @@ class FileIdentityIT {
         long readings = media.count("reading");
         lake.load(folder.resolve("2021"));
         writeFolder("2021", files[3]);
-        var reread = media.http().post("/api/imports/" + id + "/reread", JsonObject.of());
-        lake.awaitEnd(new JsonObject(reread.body()).getString("id"));
-        lake.settle();
+        reread(id);
         assertEquals(readings, media.count("reading"), "a repeated import and a re-read find the earlier result");
         change("hide", assertServed(files[3]).get(hash(files[3])));
     }

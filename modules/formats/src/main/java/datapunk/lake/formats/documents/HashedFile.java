@@ -5,6 +5,7 @@ import datapunk.lake.model.hash.ContentHashes;
 import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class HashedFile extends InputStream {
     private final Sha256 sha256 = new Sha256();
     private final byte[] buffer;
     private long length;
-    private @Nullable UUID checksum;
+    private List<UUID> checksums = List.of();
     private @Nullable IOException damage;
 
     /** Reads a file from its first byte. {@code size} is -1 if it is unknown. */
@@ -59,7 +60,10 @@ public final class HashedFile extends InputStream {
             while (count >= 0) {
                 count = read(buffer, 0, buffer.length);
             }
-            checksum = sha256.id();
+            byte[] hash = sha256.bytes();
+            ByteBuffer start = ByteBuffer.wrap(hash);
+            checksums = List.of(
+                    new UUID(start.getLong(), start.getLong()), sha256.add(hash).id());
         } catch (IOException e) {
             damage = e;
         }
@@ -68,8 +72,8 @@ public final class HashedFile extends InputStream {
 
     /** Adds the hashes of a finished file. A damaged one has none, so that an intact copy later becomes the same item. */
     public void addHashes(UUID id, AttributesBuilder attributes) {
-        if (checksum != null) {
-            attributes.putJson(ContentHashes.ATTRIBUTE, new ContentHashes(id, List.of(checksum)).toJson());
+        if (!checksums.isEmpty()) {
+            attributes.putJson(ContentHashes.ATTRIBUTE, new ContentHashes(id, checksums).toJson());
         }
     }
 

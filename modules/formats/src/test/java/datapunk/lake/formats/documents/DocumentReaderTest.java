@@ -49,7 +49,8 @@ final class DocumentReaderTest {
         assertEquals("Dear Ada,\nall is well.", document.texts().body());
         assertEquals(
                 "{\"path\":\"Takeout/x/letter.txt\",\"type\":\"text/plain\",\"bytes\":23,\"content hashes\":"
-                        + "[\"x72036ab8d9ff7609cbe3c65ab40f3940\",\"xa5264744bbb9a0c5610c6a4e9e5488ea\"]}",
+                        + "[\"x72036ab8d9ff7609cbe3c65ab40f3940\",\"xa5264744bbb9a0c5610c6a4e9e5488ea\","
+                        + "\"x417d5b506a29a9b6f9b9ac88425d206c\"]}",
                 document.attributes());
     }
 

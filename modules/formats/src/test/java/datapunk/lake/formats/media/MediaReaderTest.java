@@ -63,6 +63,8 @@ final class MediaReaderTest {
     void aPhotoHasTimePlaceCameraAndSize() {
         byte[] file = TestMedia.jpeg(exif().tiff());
         ItemRecord photo = item(file);
+        ContentHashes hashes = ContentHashes.find(photo.attributes()).orElseThrow();
+        assertEquals(new Sha256().add(file).id(), hashes.checksums().getFirst());
         assertEquals("file", photo.texts().title());
         assertEquals(Span.at(QUARTER_PAST), photo.span());
         assertPlace(photo);
@@ -70,10 +72,7 @@ final class MediaReaderTest {
                 "{\"fileName\":\"file\",\"folder\":\"Trip\",\"type\":\"image/jpeg\",\"bytes\":" + file.length
                         + ",\"device\":\"Pear Phone 7\",\"utcOffset\":\"+02:00\",\"width\":4000,\"height\":3000"
                         + ",\"altitude\":3.5,\"content hashes\":"
-                        + new ContentHashes(
-                                        photo.id(),
-                                        List.of(new Sha256().add(file).id()))
-                                .toJson() + "}",
+                        + hashes.toJson() + "}",
                 photo.attributes());
     }
 

@@ -10,7 +10,8 @@ with gone as (
     ) f
     where not exists (select from item_stored($1, d.stream, f.t, f.item))
        -- After an undo, another file may have got the ID.
-       or f.digest is null and f.checksum <> (select content_hash(i.attributes, 1) from item_shown($1, d.stream, f.t, f.item) i)
+       or f.digest is null and exists (select from item_shown($1, d.stream, f.t, f.item) i
+                                       where f.checksum not in (content_hash(i.attributes, 1), content_hash(i.attributes, 2)))
     limit 5000
 ), copies as (
     update media_source set dirty = true

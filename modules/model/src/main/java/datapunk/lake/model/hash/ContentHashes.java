@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * file's name, size and first bytes. {@link ItemFamilies} uses these hashes to give each content an ID of its own.
  *
  * @param family the same for all items with one natural key; of a file, it is the ID that its key gives
- * @param checksums hashes of the whole content. Two items of a family are the same if they share one. A file has exactly
- *     one, which is the first half of its SHA-256.
+ * @param checksums hashes of the whole content. Two items of a family are the same if they share one. Those of a file
+ *     are the first half of its SHA-256, and the hash of its SHA-256. Older releases have left the first with a document's
+ *     text, and the second in the report of a file that was imported on its own.
  */
 public record ContentHashes(UUID family, List<UUID> checksums) {
     /** The attribute that holds {@link #toJson}. No email header can have this name. */

@@ -65,6 +65,7 @@ public record DeletedItems(Connection connection, int shard) {
             Stream.of(item.feed(), item.kind()).id(),
             hashes.map(ContentHashes::family),
             hashes.map(ContentHashes::checksums).orElse(List.of()).toArray(UUID[]::new),
+            item.texts().title().endsWith(".gz"),
             former.id(),
             storedTime(item, former.time())
         };

@@ -21,7 +21,7 @@ alter table removed_item
     add column checksums uuid[]  not null default '{}',
     add column copies    boolean not null default false;
 
--- The first checksum of the item, which the bytes must still have if their source has changed.
+-- A checksum of the item, which the bytes must still have if their source has changed.
 alter table media_file add column checksum uuid;
 
 -- The checksum of the file from which a document's text was extracted. Older readers have stored no other.
@@ -51,22 +51,20 @@ $$;
 update removed_item r set family = r.id, checksums = array(select extracted_checksum(r.shard_key, r.id))
 where r.kind = 'document' and exists (select from extracted_checksum(r.shard_key, r.id));
 
--- The checksum of a deleted file is known if it was only ever uploaded on its own, because an upload's key is its
--- SHA-256. The content ID of such a file is the hash of that hash. A compressed file has another size than its upload.
-with uploads as materialized (
-    select i.shard_key, left(encode(sha256(decode(k.hash, 'hex')), 'hex'), 32)::uuid as content,
-           left(k.hash, 32)::uuid as checksum, g ->> 'bytes' as bytes
-    from import i, jsonb_array_elements(i.given) g, right(original_key(g), 64) k(hash)
-    where k.hash <> ''
-), known as (
-    select r.shard_key, r.entry, array_agg(distinct u.checksum) as checksums
+-- A deleted file is known if it was only imported on its own and uncompressed: its content ID is its second checksum.
+-- An erased name may have been that of a folder, so the key of the removed upload must prove it.
+with known as (
+    select r.shard_key, r.entry, array_agg(distinct l.content) as checksums
     from removed_item r
     cross join unnest(r.readings) n(reading)
-    left join reading g on g.shard_key = r.shard_key and g.id = n.reading and g.format in ('document', 'photo', 'video', 'sound')
-    left join uploads u on u.shard_key = r.shard_key and u.content = g.content and u.bytes = g.bytes::text
-    where r.deleted
+    left join import_file l on l.shard_key = r.shard_key and l.reading_id = n.reading
+    where r.deleted and r.kind in ('document', 'media')
     group by 1, 2
-    having count(distinct r.id) = 1 and count(u.checksum) = count(*)
+    having count(distinct r.id) = 1
+       and bool_and((l.format in ('document', 'photo', 'video', 'sound') and (
+               l.path !~* '/|\.gz$|^deleted-file-'
+               or l.content in (select left(encode(sha256(decode(substring(key from '[0-9a-f]{64}'), 'hex')), 'hex'), 32)::uuid
+                                from unnest(r.uploads) key))) is true)
 )
 update removed_item r set family = r.id, checksums = k.checksums
 from known k

@@ -14,4 +14,5 @@ where r.shard_key = ? and (r.complete or r.head is not null)
           and case when r.masking <= 0 then true
                    when r.masked is null then jsonb_exists_any(r.observations, q.text_kinds)
                    else r.masked > 0 or q.masking > r.masking end)
-order by l.import_id, l.ordinal
+-- Of files that an older reader took for one, the first to be read keeps the ID.
+order by (select started from import i where i.shard_key = l.shard_key and i.id = l.import_id), l.import_id, l.ordinal
