@@ -120,9 +120,9 @@ export const readAgain = async (id: ImportId, acceptFewer: boolean, kinds: strin
   ((await (await postJson(`/api/imports/${id}/reread${query({ ...options, acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as Schemas['Started']).id
 export const kinds = async (): Promise<Kind[]> => (await getJson<ResponseOf<'/api/kinds'>>('/api/kinds')).kinds
 
-/** The numbers of records that removing a kind would take, from one import or from all. */
-export const countKind = async (name: string, id: ImportId | undefined, signal: AbortSignal): Promise<Record<string, number>> =>
-  (await getJson<Schemas['KindsCounted']>(id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`, signal)).records
+/** What removing a kind would take, from one import or from all. */
+export const countKind = (name: string, id: ImportId | undefined, signal: AbortSignal): Promise<Schemas['KindsCounted']> =>
+  getJson(id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`, signal)
 
 export const folders = async (): Promise<WatchedFolder[]> => (await getJson<Schemas['Folders']>('/api/folders')).folders
 /** Watches a folder no more, and returns the others. */

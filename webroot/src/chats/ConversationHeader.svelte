@@ -53,7 +53,7 @@
       />
       <button class="button plain icon tool" aria-label={w.chats.toFirst} title={w.chats.toFirst} onclick={() => onjump({ around: first.id })}><ArrowUpToLine size={20} strokeWidth={1.75} aria-hidden="true" /></button>
       <button class="button plain icon tool" aria-label={w.chats.toLast} title={w.chats.toLast} onclick={() => onjump({})}><ArrowDownToLine size={20} strokeWidth={1.75} aria-hidden="true" /></button>
-      <ItemActions ids={[conversation.id]} title={name} iconsOnly isConversation ondone={() => location.replace(back)} />
+      <ItemActions ids={[conversation.id]} title={name} iconsOnly isConversation contents={countsText(conversation)} ondone={() => location.replace(back)} />
     </div>
   {:else}
     <h1 class="visually-hidden">{w.pages.chats}</h1>

@@ -4,6 +4,7 @@
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
+  import PlaceFileList from '../parts/PlaceFileList.svelte'
   import { w } from '../words'
 
   interface Props {
@@ -69,6 +70,7 @@
   {#if preview}
     {@const points = preview.removed['fix'] ?? 0}
     <p>{s.counts(points, sum(preview.removed) - points)} {sum(preview.redacted) ? s.redacted(sum(preview.redacted)) : ''}</p>
+    <PlaceFileList paths={preview.placeFiles ?? []} />
     <ul>
       {#each preview.files as file, i (i)}
         <li>

@@ -4,7 +4,7 @@
   import type { Ledger, LedgerFile } from '../api/types'
   import { bytes, dateTime } from '../words/format'
   import { observationsOf, problemOf } from '../logic/handover'
-  import { kindCounts, moveAlbumsToMedia, separateKinds } from '../logic/kinds'
+  import { kindCounts, moveAlbumsToMedia, moveToPlaces, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { imports } from '../state/imports.svelte'
@@ -29,7 +29,8 @@
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */
   const albums = $derived(ledger.files.reduce((sum, file) => sum + (file.elements['albums'] ?? 0), 0))
-  const parts = $derived(kindCounts(kinds.all, moveAlbumsToMedia(observationsOf(ledger.files), albums)).filter((k) => k.count || separateKinds(ledger.without).includes(k.name)))
+  const observations = $derived(moveToPlaces(observationsOf(ledger.files), ledger.files.map((file) => file.placeRecords ?? {})))
+  const parts = $derived(kindCounts(kinds.all, moveAlbumsToMedia(observations, albums)).filter((k) => k.count || separateKinds(ledger.without).includes(k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {

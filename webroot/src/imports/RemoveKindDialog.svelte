@@ -3,6 +3,8 @@
   import { countKind } from '../api/lake'
   import type { ImportId } from '../api/types'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import PlaceFileList from '../parts/PlaceFileList.svelte'
+  import type { Schemas } from '../schema'
   import { kindName as measurementName } from '../vitals/units'
   import { w } from '../words'
   import { count } from '../words/format'
@@ -16,18 +18,20 @@
   /** Lists what removing a kind of data takes, and asks for confirmation. */
   let { open = $bindable(), name, id, onconfirm }: Props = $props()
 
-  let records = $state.raw<[kind: string, count: number][] | undefined>()
+  let preview = $state.raw<Schemas['KindsCounted'] | undefined>()
   let error = $state('')
   let attachments = $state(true)
+
+  const records = $derived(preview && Object.entries(preview.records).sort((a, b) => b[1] - a[1]))
 
   $effect(() => {
     if (!open) return
     const stop = new AbortController()
-    records = undefined
+    preview = undefined
     error = ''
     attachments = true
     countKind(name, id, stop.signal).then(
-      (found) => (records = Object.entries(found).sort((a, b) => b[1] - a[1])),
+      (found) => (preview = found),
       (e: unknown) => {
         if (!stop.signal.aborted) error = errorText(e)
       },
@@ -38,7 +42,8 @@
   function nameRecords(kind: string): string {
     // Removing photos takes only the albums among the memories, and removing places only the trips.
     const code = kind === 'memory' && name === 'photos' ? 'album' : kind
-    return w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? measurementName(code)
+    const asPlaces = name === 'places' ? w.add.placeRecords[kind] : undefined
+    return asPlaces ?? w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? measurementName(code)
   }
 </script>
 
@@ -53,10 +58,12 @@
       <ul class="rows">
         {#each records as [kind, n] (kind)}<li><span>{nameRecords(kind)}</span> <span class="num">{count(n)}</span></li>{/each}
       </ul>
+      <PlaceFileList paths={preview?.placeFiles ?? []} />
       <p class="dim">{w.add.restoreKindText}</p>
     {:else}
       <p>{w.add.removesNothing}</p>
     {/if}
+    {#if preview?.quarantined}<p>{w.add.clearsQuarantine(preview.quarantined)}</p>{/if}
   </div>
   {#if name === 'chats'}<label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.chatFiles}</label>{/if}
 </ConfirmDialog>

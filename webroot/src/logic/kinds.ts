@@ -35,6 +35,22 @@ export function moveAlbumsToMedia(observations: Record<string, number>, albums: 
   return { ...observations, memory: memories - moved, media: (observations['media'] ?? 0) + moved }
 }
 
+/** The kinds of which some records belong to places, such as the region events among app uses. */
+export const PLACE_RECORD_KINDS = ['app_use', 'note', 'device_state', 'document']
+
+/** Counts such records as places. Each of the sources says how many of each kind it has. */
+export function moveToPlaces(observations: Record<string, number>, sources: Record<string, number>[]): Record<string, number> {
+  const counts = { ...observations }
+  for (const kind of PLACE_RECORD_KINDS) {
+    const all = counts[kind] ?? 0
+    const found = sources.reduce((sum, source) => sum + (source[kind] ?? 0), 0)
+    const moved = Math.min(all, found)
+    counts[kind] = all - moved
+    counts['place'] = (counts['place'] ?? 0) + moved
+  }
+  return counts
+}
+
 /** The name of a kind of data for people. */
 export const kindName = (name: string): string => w.add.kinds[name]?.name ?? name
 

@@ -6,7 +6,7 @@
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
-  import { kindCounts, moveAlbumsToMedia } from '../logic/kinds'
+  import { kindCounts, moveAlbumsToMedia, moveToPlaces, PLACE_RECORD_KINDS } from '../logic/kinds'
   import { findSettingsGroup } from '../logic/navigation'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
@@ -77,7 +77,20 @@
     }),
   )
 
-  const held = $derived(lake.summary ? kindCounts(kinds.all, moveAlbumsToMedia({ ...lake.summary.features, fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.count) : [])
+  let placeRecords = $state.raw<Record<string, number>>({})
+  /** Changes only with these counts, and not with every point that a phone sends. */
+  const mixedRecords = $derived(PLACE_RECORD_KINDS.reduce((sum, kind) => sum + (lake.summary?.features[kind] ?? 0), 0))
+  $effect(() => {
+    if (group !== 'data' || !mixedRecords) return
+    const stop = new AbortController()
+    api.countKind('places', undefined, stop.signal).then(
+      (found) => (placeRecords = found.records),
+      (e: unknown) => stop.signal.aborted || lake.report(e),
+    )
+    return () => stop.abort()
+  })
+
+  const held = $derived(lake.summary ? kindCounts(kinds.all, moveAlbumsToMedia({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.count) : [])
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
 </script>

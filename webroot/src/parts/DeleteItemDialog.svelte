@@ -14,9 +14,11 @@
     onclose: () => void
     isSelection?: boolean
     isConversation?: boolean
+    /** What it consists of, such as "12 messages". */
+    contents?: string
   }
   /** Shows which files contain an item, and deletes it after confirmation. */
-  let { ids, title, ondone, onclose, isSelection = false, isConversation = false }: Props = $props()
+  let { ids, title, ondone, onclose, isSelection = false, isConversation = false, contents = '' }: Props = $props()
 
   const titleId = $props.id()
   let dialog: HTMLDialogElement
@@ -56,6 +58,7 @@
 <dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="delete-item">
   <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : single.question(title)}</h2>
   <div class="body">
+    {#if contents}<p><b>{contents}</b></p>{/if}
     {#if preview}<p>{isSeveral ? texts.effect : single.effect}</p>{/if}
     {#if attached.deleted + attached.kept}
       <label><input type="checkbox" bind:checked={attachments} disabled={busy} data-testid="with-attachments" />{w.items.attachments(attached.deleted + attached.kept)}</label>

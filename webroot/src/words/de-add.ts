@@ -325,6 +325,9 @@ export const add: typeof import('./en-add').add = {
     fix: 'Punkte', activity_sample: 'Erkannte Aktivitäten', place: 'Gespeicherte Orte', memory: 'Importierte Reisen', album: 'Alben', music: 'Musik und Podcasts',
     media: 'Fotos, Videos und ihre Begleitdateien', chat: 'Chatnachrichten', device_state: 'Gerätezustände',
   },
+  placeRecords: { app_use: 'Regionswechsel und Check-ins', note: 'Reisetagebücher und Tipps', device_state: 'Gerätezustände mit Ort', document: 'Dateien von Standortquellen' },
+  placeFiles: 'Diese Dateien von Standortquellen werden vollständig entfernt:',
+  clearsQuarantine: (n) => `Das löscht auch ${plural(n, 'nicht vollständig lesbare Nachricht', 'nicht vollständig lesbare Nachrichten')} deiner Geräte. Darin können weitere Daten stehen.`,
   removedKind: (name, n) => `${name}: ${records(n)} entfernt.`,
 
   earlier: 'Importverlauf',

@@ -330,6 +330,9 @@ export const add = {
     fix: 'Points', activity_sample: 'Detected activities', place: 'Saved places', memory: 'Imported trips', album: 'Albums', music: 'Music and podcasts',
     media: 'Photos, videos and their sidecars', chat: 'Chat messages', device_state: 'Device states',
   } as Record<string, string>,
+  placeRecords: { app_use: 'Region events and check-ins', note: 'Travel diaries and tips', device_state: 'Device states with a place', document: 'Files of location sources' } as Record<string, string>,
+  placeFiles: 'These files of location sources are removed whole:',
+  clearsQuarantine: (n: number) => `This also deletes ${plural(n, 'message')} from your devices that could not be read in full and may contain other data.`,
   removedKind: (name: string, n: number) => `${name}: ${plural(n, 'record')} removed.`,
 
   // The account of an import

@@ -4,21 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceApi.RemoveDevice;
 import datapunk.lake.bus.store.live.JournalApi;
 import datapunk.lake.bus.store.live.JournalApi.ForgetJournal;
+import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.kind.KindSelection;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -151,5 +156,26 @@ class LiveDeletionIT extends LiveTestCase {
         execute("update tail set held = null where shard_key = " + phone.owner().shard());
         assertEquals(new Counts(63, 30, 1, 0, 32), journals(phone).getFirst().counts());
         assertEquals("0", select(phone, "count(*) from fix"));
+    }
+
+    @Test
+    void deletingAnItemReachesItsHeldCopies() throws Exception {
+        Device phone = phone();
+        String event = "{\"_type\":\"transition\",\"event\":\"enter\",\"desc\":\"clinic\",\"lat\":1,\"lon\":1,\"tst\":"
+                + MONDAY + "}";
+        send(lake, phone, TUESDAY, List.of(event));
+        settle(phone);
+        var id = new ItemId(MONDAY * 1000, UUID.fromString(select(phone, "id from item")));
+        execute("alter table support add constraint holding check (shard_key <> %d) not valid"
+                .formatted(phone.owner().shard()));
+        send(lake, phone, WEDNESDAY, List.of(event));
+        settle(phone);
+        String held = "count(*) filter (where position('clinic' in data) > 0) from tail";
+        assertEquals("1", select(phone, held));
+        execute("alter table support drop constraint holding");
+
+        var selection = new RemovalApi.Selection(phone.owner(), List.of(id), ZoneOffset.UTC);
+        lake.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, OriginalsPolicy.AUTO, false, false));
+        assertEquals("0", select(phone, held));
     }
 }

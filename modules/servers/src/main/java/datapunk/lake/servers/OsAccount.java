@@ -27,10 +27,15 @@ public record OsAccount(String how, List<String> prefix) {
             int group = (Integer) Files.getAttribute(data, "unix:gid");
             return setpriv("owner", Integer.toString(owner), Integer.toString(group), folder);
         }
-        if (Shell.run("unshare", "-U", "true").ok()) {
+        if (hasNamespaces()) {
             return new OsAccount("namespace", List.of("unshare", "-U", "--"));
         }
         return postgresAccount(folder);
+    }
+
+    /** Whether root can run a server in a user namespace, where it cannot enter the private folders of others. */
+    public static boolean hasNamespaces() {
+        return Shell.run("unshare", "-U", "true").ok();
     }
 
     /** The command to run a program under this account. */

@@ -8074,6 +8074,7 @@ components:
         end: {type: string, format: date-time}
         zone: {type: [string, 'null']}
         removed: {type: object, description: Distinct deleted records by kind., additionalProperties: {type: integer}}
+        placeFiles: {type: array, description: The paths of up to 100 files of location sources that go whole., items: {type: string}}
         redacted: {type: object, description: Records that only lose their location., additionalProperties: {type: integer}}
         files:
           type: array
@@ -8690,8 +8691,10 @@ components:
       enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, music, films, notes]
     KindsCounted:
       type: object
-      required: [records]
+      required: [records, placeFiles, quarantined]
       properties:
+        placeFiles: {type: array, description: The paths of up to 100 files of location sources that go whole., items: {type: string}}
+        quarantined: {type: integer, description: Quarantined messages of devices that are cleared.}
         records:
           type: object
           additionalProperties: {type: integer}
@@ -8822,6 +8825,7 @@ components:
               count: {type: integer}
         elements: {type: object, description: 'Counts of the source''s own elements, under the names that it uses.', additionalProperties: {type: integer}}
         observations: {type: object, description: Record counts by kind., additionalProperties: {type: integer}}
+        placeRecords: {type: object, description: How many of these belong to `places` although their kind does not., additionalProperties: {type: integer}}
         partial: {type: boolean}
         message: {type: [string, 'null'], description: 'Why the file failed or was only partly read, and any assumptions made.'}
         bytes: {type: integer}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.LakeProgram;
+import datapunk.lake.servers.OsAccount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restore as root leaves nothing in another user's folder. */
+/** A restore or a first start as root leaves nothing in another user's folder. */
 class RootRestoreIT {
     @Test
     void rootIsRefusedBeforeAnythingIsWritten(@TempDir Path folder) throws IOException {
@@ -31,6 +32,10 @@ class RootRestoreIT {
                                 .contains("Run this command as "
                                         + Files.getOwner(foreign).getName()),
                         result.err());
+                if (OsAccount.hasNamespaces()) {
+                    String refusal = program.run("up").err();
+                    assertTrue(refusal.contains("Run this command as "), refusal);
+                }
             }
         }
         try (var left = Files.list(foreign)) {

@@ -108,10 +108,15 @@ class DeletedTextIT {
         http.post(receiver, first);
         assertGone("vexcough");
 
+        String tracker = post("/api/live/devices", JsonObject.of("name", "Car", "app", "other"))
+                .getString("key");
+        http.post("/in/" + tracker, JsonObject.of("unreadable", "vexcar"));
         lake.client.remove("music", Optional.empty());
         assertStored("vexfever", "rejected_message.message");
+        assertEquals(1, http.json("/api/kinds/health").getInteger("quarantined"));
         lake.client.remove("health", Optional.empty());
         assertGone("vexfever");
+        assertStored("vexcar", "rejected_message.message");
     }
 
     private LakeHttp.Upload writeChat(String name) {

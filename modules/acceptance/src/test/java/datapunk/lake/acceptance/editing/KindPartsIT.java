@@ -42,7 +42,11 @@ class KindPartsIT {
     private final LakeUnderTest lake = PackageLake.newAccount();
 
     private String count(String kind) {
-        return lake.client.countRemoval(kind, Optional.empty()).getMap().toString();
+        return lake.client
+                .countRemoval(kind, Optional.empty())
+                .getJsonObject("records")
+                .getMap()
+                .toString();
     }
 
     private long remove(String kind, Optional<String> id) {
@@ -77,9 +81,11 @@ class KindPartsIT {
         Path file = Takeout.file(folder.resolve("MyActivity.json"), ACTIVITY);
         Optional<String> first = Optional.of(lake.load(file).getString("id"));
         Optional<String> second = Optional.of(lake.load(file).getString("id"));
-        assertEquals(JsonObject.of(), lake.client.countRemoval("films", first));
+        assertEquals(JsonObject.of(), lake.client.countRemoval("films", first).getJsonObject("records"));
         assertEquals(0, remove("films", first));
-        assertEquals(JsonObject.of("films", 1), lake.client.countRemoval("web", second));
+        assertEquals(
+                JsonObject.of("films", 1),
+                lake.client.countRemoval("web", second).getJsonObject("records"));
         assertEquals(1, remove("films", second));
         lake.awaitEnd(lake.client.startImport(List.of(file), List.of("films"), Map.of()));
         assertEquals("{music=2, search=1}", count("web"));

@@ -71,6 +71,13 @@ class ShownAndExportedIT {
         assertEquals("Birthday July1 Moved Weekly", exportTitles("from=2024-07-01T04:00:00Z"));
         assertEquals("Birthday", exportTitles("to=2024-01-01"));
         assertEquals("June30", exportTitles("from=2024-06-30T18:07:00Z&to=2024-06-30T20:00:00Z"));
+
+        String visit = "time,latitude,longitude\n%1$s:00:00Z,%2$s\n%1$s:10:00Z,%2$s\n";
+        load("pago-pago.csv", visit.formatted("2024-06-01T11", "-14.278,-170.702"));
+        load("kiritimati.csv", visit.formatted("2024-06-30T10", "1.984,-157.475"));
+        assertEquals(
+                "Floating Holiday June1 June30 Moved Weekly",
+                exportTitles("from=2024-06-01T11:00:00Z&to=2024-06-30T10:00:00Z"));
     }
 
     private void sendSteps(String key, int steps) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
@@ -70,19 +71,25 @@ class PlaceIsolationIT {
 
     private static final Map<String, String> FILES = Map.of(
             "2024-06.rec",
-                    "2024-06-15T10:31:00Z\tevent\t{'_type':'transition','event':'enter','desc':'Zqregion','lat':47.1234,'lon':8.5,'tst':1718447460}\n",
+            "2024-06-15T10:31:00Z\tevent\t{'_type':'transition','event':'enter','desc':'Zqregion','lat':47.1234,'lon':8.5,'tst':1718447460}\n",
             "a/trip.json",
-                    "{'id':8,'name':'Zqtrip','start_date':1718409600,'end_date':1718668799,'all_steps':[{'id':81,'display_name':'Zqstep','slug':'Zqstep','description':'Diary','start_time':1718447400}]}",
+            "{'id':8,'name':'Zqtrip','start_date':1718409600,'end_date':1718668799,'all_steps':[{'id':81,'display_name':'Zqstep','slug':'Zqstep','description':'Diary','start_time':1718447400}]}",
             "trips.jsonl",
-                    "{'name':'Zqtour','started_at':'2024-06-15T00:00:00Z','ended_at':'2024-06-17T23:59:59Z','visited_countries':[]}",
-            "taggings.jsonl", "{'tag_name':'Private','taggable_name':'Zqtag','taggable_latitude':'47.1234'}",
-            "b/checkins.json", "{'items':[{'id':'1','createdAt':1718447400,'venue':{'name':'Zqvenue'}}]}",
-            "b/guesses.json", "{'guess':'Zqguess','when':'2024-06-15T10:00:00Z'}",
-            "Takeout/Maps/Routes/Routes.json", "{'to':'Zqroute'}",
-            "unknown.json", "{'spot':{'label':'Zqspot','lat':47.1234}}",
+            "{'name':'Zqtour','started_at':'2024-06-15T00:00:00Z','ended_at':'2024-06-17T23:59:59Z','visited_countries':[]}",
+            "taggings.jsonl",
+            "{'tag_name':'Private','taggable_name':'Zqtag','taggable_latitude':'47.1234'}",
+            "b/checkins.json",
+            "{'items':[{'id':'1','createdAt':1718447400,'venue':{'name':'Zqvenue'}}]}",
+            "b/guesses.json",
+            "{'guess':'Zqguess','when':'2024-06-15T10:00:00Z'}",
+            "Takeout/Maps/Routes/Routes.json",
+            "{'to':'Zqroute'}",
+            "user/user.json",
+            "{'living_location':{'name':'Zqspot','lat':47.1234}}",
             "history.csv",
-                    "entity_id,state,last_changed\nperson.jo,Zqzone,2024-06-15T10:30:00Z\nlight.hall,Dimmed,2024-06-15T10:30:00Z\n",
-            "Takeout/Drive/Maps/recipe.txt", "Porridge");
+            "entity_id,state,last_changed\nperson.jo,Zqzone,2024-06-15T10:30:00Z\nlight.hall,Dimmed,2024-06-15T10:30:00Z\n",
+            "Takeout/Drive/Maps/recipe.txt",
+            "Porridge");
     private static final Set<String> ALL_MARKS = findMarks(String.join(" ", FILES.values()));
 
     private final LakeUnderTest lake = PackageLake.newAccount();
@@ -97,8 +104,12 @@ class PlaceIsolationIT {
     }
 
     private Path writeArchive() throws IOException {
+        return writeArchive(FILES);
+    }
+
+    private Path writeArchive(Map<String, String> texts) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
-        FILES.forEach((name, text) -> files.put(name, text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        texts.forEach((name, text) -> files.put(name, text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
         return Files.write(folder.resolve("export.zip"), MediaLake.zip(ZipEntry.DEFLATED, files));
     }
 
@@ -264,5 +275,41 @@ class PlaceIsolationIT {
         lake.client.undo(id);
         load(archive);
         assertStored(timeless, "Diary", "Dimmed", "Porridge");
+    }
+
+    @Test
+    void theUsersOwnFilesStayDocuments() throws IOException {
+        load(writeArchive(Map.of(
+                "location/rent.csv", "flat,due\nZqrent,2024-06-15\n",
+                "Location History essay/draft.txt", "Zqessay of 2024-06-15",
+                "study.csv", "species,latitude,remark\nZqbird,12,seen 2024-06-15\n",
+                "post.json", "{'text':'Zqpost of 2024-06-15','tag':{'lat':12.5}}")));
+        Set<String> all = Set.of("Zqrent", "Zqessay", "Zqbird", "Zqpost");
+        assertEquals(Set.of(), findMarks(readEverything(createKey(List.of("places")))));
+        assertEquals(Set.of("Zqrent", "Zqessay"), findMarks(readEverything(createKey(List.of("documents")))));
+        assertEquals(all, findMarks(readEverything(createKey(List.of("web", "places", "documents")))));
+
+        lake.client.delete(Instant.parse("2024-06-14T00:00:00Z"), Instant.parse("2024-06-17T00:00:00Z"));
+        lake.client.remove("places", Optional.empty());
+        assertStored(all);
+        lake.client.remove("documents", Optional.empty());
+        assertStored(Set.of());
+    }
+
+    @Test
+    void previewsNameTheFilesAndOtherGroupsDoNotExportThem() throws IOException {
+        load(writeArchive());
+        var api = new LakeHttp(lake);
+        assertEquals(
+                JsonArray.of("Takeout/Maps/Routes/Routes.json", "b/guesses.json", "taggings.jsonl", "user/user.json"),
+                api.json("/api/kinds/places").getJsonArray("placeFiles"));
+        assertEquals(
+                JsonArray.of("b/guesses.json"),
+                api.json("/api/deletions/preview?start=2024-06-15T00:00:00Z&end=2024-06-16T00:00:00Z")
+                        .getJsonArray("placeFiles"));
+        String exported = api.text("/api/export?kind=documents") + api.text("/api/export?kind=devices");
+        assertTrue(exported.contains("Porridge") && exported.contains("Dimmed"));
+        assertEquals(Set.of(), findMarks(exported));
+        assertEquals(ALL_MARKS, findMarks(api.text("/api/export?kind=items")));
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.RootFolderCheck;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.cli.recovery.MemberRestore;
 import datapunk.lake.app.cli.recovery.PointInTime;
@@ -94,11 +95,9 @@ final class RestoreCommand implements Callable<Integer> {
                             ? "The lake is running. Stop it on every host first: sudo systemctl stop lake-cluster-lake"
                             : "The lake is running. Stop it before restoring a backup: " + CommandName.with("stop"));
         }
-        boolean isManaged =
-                config.databaseUrl().isEmpty() && config.storage().cluster().isEmpty();
         boolean createsFiles = !list || !Files.exists(config.data().resolve("logs"));
-        if (isManaged && createsFiles) {
-            RootRestoreCheck.require(config.data());
+        if (createsFiles) {
+            RootFolderCheck.checkRestore(config);
         }
         Terminal out = options.terminal();
         var backups = new LakeBackups(

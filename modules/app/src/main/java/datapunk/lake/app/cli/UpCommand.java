@@ -2,6 +2,7 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.RootFolderCheck;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.MapLink;
 import datapunk.lake.app.config.LakeConfig;
@@ -103,6 +104,7 @@ final class UpCommand implements Callable<Integer> {
                     + "\n  Stop it:        " + CommandName.with("stop")
                     + "\n  Add a process:  " + CommandName.with("up --join"));
         }
+        RootFolderCheck.checkStart(config);
         Logs.toFiles(config, running.isPresent() ? startMode : StartMode.FIRST);
         out.say((running.isPresent() ? "Joining the lake in " : "Starting Datapunk Lake in ") + config.data());
         long begun = System.nanoTime();

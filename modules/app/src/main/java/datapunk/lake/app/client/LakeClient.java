@@ -168,10 +168,9 @@ public final class LakeClient implements AutoCloseable {
                 null);
     }
 
-    /** The numbers of records by kind that {@link #remove} would remove. */
+    /** What {@link #remove} would remove. */
     public JsonObject countRemoval(String kind, Optional<String> id) {
-        return send("GET", id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind), null)
-                .getJsonObject("records");
+        return send("GET", id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind), null);
     }
 
     /** The folders whose new files are imported by themselves. */

@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class DeletionText {
         JsonObject redacted = report.getJsonObject("redacted");
         if (!removed.isEmpty()) {
             lines.add("  " + records(removed));
+        }
+        for (Object path : report.getJsonArray("placeFiles", new JsonArray())) {
+            lines.add("  the whole document " + path);
         }
         if (!redacted.isEmpty()) {
             lines.add("  only the location of " + records(redacted));

@@ -449,6 +449,13 @@ public final class StoreWriteApi {
         }
     }
 
-    /** Numbers of records by {@link SelectableKind#code}. */
-    public record KindsCounted(Map<String, Long> records) implements BusMessage {}
+    /**
+     * What the removal of some kinds would take.
+     *
+     * @param records numbers by {@link SelectableKind#code}
+     * @param placeFiles the first paths of the documents that go with places
+     * @param quarantined the number of quarantined messages that are cleared
+     */
+    public record KindsCounted(Map<String, Long> records, List<String> placeFiles, int quarantined)
+            implements BusMessage {}
 }

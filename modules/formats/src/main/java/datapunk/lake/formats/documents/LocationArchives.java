@@ -24,9 +24,14 @@ final class LocationArchives {
         if (file.archive().isEmpty() || !DATA_FILE.matcher(file.name()).find()) {
             return;
         }
-        if (ARCHIVE.matcher(file.archive()).find()
-                || SIBLINGS.stream().anyMatch(names -> names.stream().allMatch(file.siblings()))) {
+        if (ARCHIVE.matcher(file.archive()).find() || isBesideExport(file)) {
             attributes.putJson(PlaceRecords.ATTRIBUTE, "true");
         }
+    }
+
+    /** These exports consist of JSON, so a table beside them is the user's own. */
+    private static boolean isBesideExport(Content file) {
+        return file.name().contains(".json")
+                && SIBLINGS.stream().anyMatch(names -> names.stream().allMatch(file.siblings()));
     }
 }

@@ -27,10 +27,13 @@ public final class PasswordTables {
     private static final Pattern COMPANION = Pattern.compile(
             "(?i)((web ?)?(site|seite)|url|user|(be)?nutzer|login|account|konto|e-?mail|service|dienst|anbieter"
                     + "|name|host|server|system|app|network|ssid|identifiant|utilisateur|usuario)s?([-_ ]?(name|id|address))?:?");
+    private static final Pattern TOPIC = Pattern.compile(
+            "(?i)\\b(reset|changed?|forgot(ten)?|lost|update|expired|policy|manager|.{1,2}ndern|vergessen|zur.{1,2}cksetzen)\\b");
+    private static final Pattern SENTENCE = Pattern.compile("(?i)\\p{L}{4}[.!]\\s*$|, (and|or) |( \\p{L}++){5}");
     private static final Pattern DECORATION = Pattern.compile("[\"*`]");
+    private static final Pattern BAR = Pattern.compile("\\|");
     private static final Pattern GAP = Pattern.compile("\t| {2}");
-    private static final List<Pattern> SEPARATORS =
-            List.of(Pattern.compile("\\|"), GAP, Pattern.compile(";"), Pattern.compile(","));
+    private static final List<Pattern> SEPARATORS = List.of(BAR, GAP, Pattern.compile(";"), Pattern.compile(","));
     private static final List<String> STEMS = List.of("pass", "kennw", "pw", "contrase", "wachtw");
 
     private PasswordTables() {}
@@ -61,7 +64,9 @@ public final class PasswordTables {
         if (!mentionsPasswords(line)) {
             return Optional.empty();
         }
-        return SEPARATORS.stream()
+        // A sentence such as "Give your name, email, password, and age." has commas too.
+        List<Pattern> separators = SENTENCE.matcher(line).find() ? List.of(BAR, GAP) : SEPARATORS;
+        return separators.stream()
                 .filter(separator -> hasUsualColumns(split(line, separator)))
                 .findFirst();
     }
@@ -122,11 +127,16 @@ public final class PasswordTables {
         return cell.length() > 3 && mayBeName(cell) && NAME.matcher(cell).matches();
     }
 
+    /** Whether a cell only speaks of passwords, as "Reset password" does in a list of tasks. */
+    private static boolean isTopic(String cell) {
+        return TOPIC.matcher(cell).find();
+    }
+
     private static boolean hasUsualColumns(List<String> cells) {
         boolean isForm = cells.stream().anyMatch(cell -> cell.contains(":"))
                 && !cells.stream().allMatch(cell -> cell.endsWith(":"));
         return !isForm
-                && cells.stream().anyMatch(PasswordTables::mayBeName)
+                && cells.stream().anyMatch(cell -> isName(cell) || (mayBeName(cell) && !isTopic(cell)))
                 && cells.stream().anyMatch(COMPANION.asMatchPredicate());
     }
 }

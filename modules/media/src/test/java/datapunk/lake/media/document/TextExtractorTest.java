@@ -171,7 +171,8 @@ class TextExtractorTest {
 
     @Test
     void aTableThatOnlyMentionsPasswordsStays() {
-        String sheet = "Task  Cost\nReset the password  0\n1Password  36\nPW  12\nRent  900";
+        String sheet = "Task  Cost\nReset the password  0\n1Password  36\nPW  12\nEmail  Reset password\nRent  900\n"
+                + "Give your name, email, password, and age.\nThen, wait.";
         for (FileType type : List.of(FileType.SPREADSHEET, FileType.PDF)) {
             var stored = new Extraction(TextState.READY, sheet, 1, false, null);
             assertEquals(stored, PageCollector.filterStored(type, stored));

@@ -42,15 +42,18 @@ public final class Kinds {
     public static final String FILMS = "films";
 
     /** How many numbers there are. */
-    public static final int COUNT = TRIP + 3 + PlaceRecords.KINDS.size();
+    public static final int COUNT = TRIP + 4 + PlaceRecords.KINDS.size();
 
     private static final int AUDIO = TRIP + 1;
 
     /** Albums have the kind {@code memory}, but belong to photos. */
     private static final int ALBUM = TRIP + 2;
 
+    /** Documents that may reveal places, which only a caller with both groups reads. */
+    private static final int WITH_POSITIONS = TRIP + 3;
+
     /** The first of the numbers for {@link PlaceRecords}, which keep their kinds but belong to places. */
-    private static final int ABOUT_PLACES = TRIP + 3;
+    private static final int ABOUT_PLACES = TRIP + 4;
 
     private Kinds() {}
 
@@ -58,6 +61,9 @@ public final class Kinds {
     public static String code(int number) {
         if (number >= ABOUT_PLACES) {
             return PlaceRecords.KINDS.get(number - ABOUT_PLACES).code();
+        }
+        if (number == WITH_POSITIONS) {
+            return ObservationKind.DOCUMENT.code();
         }
         if (number == ALBUM) {
             return ObservationKind.MEMORY.code();
@@ -73,6 +79,9 @@ public final class Kinds {
         if (item.isAboutPlaces()) {
             return ABOUT_PLACES + PlaceRecords.KINDS.indexOf(item.kind());
         }
+        if (item.mayRevealPlaces()) {
+            return WITH_POSITIONS;
+        }
         if (item.isAudio()) {
             return AUDIO;
         }
@@ -84,16 +93,20 @@ public final class Kinds {
         long aboutPlaces = toMask(IntStream.range(ABOUT_PLACES, COUNT));
         long places = groups.contains(KindGroup.PLACES) ? (1L << TRIP) | aboutPlaces : 0;
         long albums = groups.contains(KindGroup.PHOTOS) ? 1L << ALBUM : 0;
+        long positions = places != 0 && groups.contains(KindGroup.DOCUMENTS) ? 1L << WITH_POSITIONS : 0;
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)
                 .mapToLong(kind -> mask(ITEMS.indexOf(kind)))
-                .reduce(places | albums, (a, b) -> a | b);
+                .reduce(places | albums | positions, (a, b) -> a | b);
     }
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
     public static long of(String code) {
         if (code.equals(FILMS)) {
             return 1L << ITEMS.indexOf(ObservationKind.WATCH);
+        }
+        if (code.equals(KindGroup.DOCUMENTS.code())) {
+            return of(List.of(KindGroup.DOCUMENTS)) | (1L << WITH_POSITIONS);
         }
         if (code.equals(LISTENING)) {
             return 1L << AUDIO;

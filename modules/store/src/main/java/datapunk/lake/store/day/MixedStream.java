@@ -7,12 +7,15 @@ import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** A stream in which only some items are about places, such as that of documents. The caller holds its lock. */
 public record MixedStream(Connection connection, int shard, Stream stream) {
     private static final int FETCH_SIZE = 200;
+    private static final int MAX_PATHS = 100;
 
     /**
      * Selects items of some days.
@@ -40,5 +43,20 @@ public record MixedStream(Connection connection, int shard, Stream stream) {
         Map<Integer, SupportBitmap> bitmaps = new TreeMap<>();
         selected.forEach((day, bits) -> bitmaps.put(day, SupportBitmap.of(sizes.getOrDefault(day, 0), bits)));
         return bitmaps;
+    }
+
+    /** Lists the first paths of the files about places that are not among the remaining items of their days. */
+    public List<String> listLostPaths(Map<Integer, SupportBitmap> remaining) throws SQLException {
+        Set<String> paths = new TreeSet<>();
+        for (var day : remaining.entrySet()) {
+            new Statements(connection, MixedStream.class)
+                    .query("item_places", new Integer[] {day.getKey()}, shard, stream.id())
+                    .forEach(FETCH_SIZE, row -> {
+                        if (row.getString(2) != null && !day.getValue().contains(row.getRow() - 1)) {
+                            paths.add(row.getString(3));
+                        }
+                    });
+        }
+        return paths.stream().limit(MAX_PATHS).toList();
     }
 }

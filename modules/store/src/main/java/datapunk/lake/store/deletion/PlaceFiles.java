@@ -17,12 +17,7 @@ public final class PlaceFiles {
 
     /** Whether an item is such a file. */
     public static boolean include(Item item) {
-        return item.kind() == ObservationKind.DOCUMENT
-                && PlaceRecords.include(
-                        item.kind(),
-                        item.feed().name(),
-                        item.attributes(),
-                        item.texts().body());
+        return item.kind() == ObservationKind.DOCUMENT && PlaceRecords.include(item);
     }
 
     /** Whether a text has a time that may lie in the period. */

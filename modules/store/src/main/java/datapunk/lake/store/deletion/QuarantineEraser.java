@@ -25,14 +25,22 @@ public record QuarantineEraser(Connection connection, int shard) {
         statements().returnsRow("messages_of_items", shard);
     }
 
-    /** Clears the live messages that may contain these kinds. The only plays that devices send are music. */
+    /** Clears the live messages that may contain these kinds. */
     public void clearMessagesOfKinds(Set<SelectableKind> kinds) throws SQLException {
+        statements()
+                .update(
+                        "messages_clear",
+                        shard,
+                        findMessagesOfKinds(kinds).stream().mapToLong(id -> id).toArray());
+    }
+
+    /** Finds the IDs of those messages. The only plays that devices send are music. */
+    public List<Long> findMessagesOfKinds(Set<SelectableKind> kinds) throws SQLException {
         List<ObservationKind> sent = kinds.stream()
                 .filter(kind -> kind != PlayKind.FILMS)
                 .map(SelectableKind::storedKind)
                 .toList();
-        boolean isSentByDevices = sent.stream().anyMatch(kind -> kind.isMeasured() || kind == ObservationKind.WATCH);
-        statements().update("messages_of_kinds", shard, KindCodes.of(sent), isSentByDevices);
+        return statements().queryList("messages_of_kinds", Long.class, shard, KindCodes.of(sent));
     }
 
     private Statements statements() {

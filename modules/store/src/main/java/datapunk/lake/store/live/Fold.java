@@ -88,7 +88,7 @@ final class Fold {
             }
         }
         if (firstHeld != Long.MAX_VALUE) {
-            clearHeld(firstHeld, new Unwanted(deleted, Set.of()));
+            clearHeld(firstHeld, new Unwanted(deleted, new DeletedItems(connection, shard), Set.of()));
         }
         if (rejectedAny) {
             deleted.clearMessages(connection, shard);

@@ -17,6 +17,7 @@ import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ReadingRemoval;
 import datapunk.lake.store.write.TransactionChange;
@@ -90,7 +91,8 @@ public final class JournalWriter {
     Future<Done> clearHeld(ClearHeld asked) {
         int shard = asked.owner().shard();
         return write(asked.owner(), (c, change) -> {
-            new Fold(c, shard, change).clearHeld(0, new Unwanted(DeletedTimes.read(c, shard), asked.kinds()));
+            new Fold(c, shard, change)
+                    .clearHeld(0, new Unwanted(DeletedTimes.read(c, shard), new DeletedItems(c, shard), asked.kinds()));
             return Done.DONE;
         });
     }

@@ -6,22 +6,24 @@ import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.PlaceRecords;
+import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What must not stay in the held rows of the tail, because the person has deleted its time or removed its kind. */
-record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
+/** What must not stay in the held rows of the tail, because the person has deleted it or its time, or removed its kind. */
+record Unwanted(DeletedTimes deleted, DeletedItems items, Set<ObservationKind> kinds) {
     /** What is left of a row. @param gone number of the records that have left it */
     record Remainder(byte[] data, long gone) {}
 
     /** A message that was read again goes too, uncounted: it is still in quarantine. */
-    Remainder takenFrom(byte[] row) {
+    Remainder takenFrom(byte[] row) throws SQLException {
         List<Packed> left = new ArrayList<>();
         long gone = 0;
         for (Packed packed : TailFormat.deliveries(row)) {
@@ -35,12 +37,14 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
         return new Remainder(TailFormat.bytes(left), gone);
     }
 
-    private Delivery takenFrom(Delivery whole) {
+    private Delivery takenFrom(Delivery whole) throws SQLException {
         Observations stated = deleted.without(whole.observations());
         var kept = new Observations(
                 takes(ObservationKind.FIX) ? List.of() : stated.fixes(),
                 stated.measurements().stream().filter(m -> !takes(m.kind())).toList(),
-                stated.items().stream().filter(item -> !takes(item)).toList());
+                items.without(stated).items().stream()
+                        .filter(item -> !takes(item))
+                        .toList());
         var localities = new HashMap<>(whole.localities());
         localities.keySet().retainAll(ObservationWriter.cellsOf(kept));
         boolean isUntouched = kept.size() == stated.size();
@@ -60,9 +64,7 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
     }
 
     private boolean takes(Item item) {
-        boolean isAboutPlaces = PlaceRecords.include(
-                item.kind(), item.feed().name(), item.attributes(), item.texts().body());
-        return takes(isAboutPlaces ? ObservationKind.PLACE : item.kind());
+        return takes(PlaceRecords.include(item) ? ObservationKind.PLACE : item.kind());
     }
 
     private boolean takes(RejectedMessage rejected) {

@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Answers the calls of {@link RemovalApi} and {@link MarkApi}. It replies when the gallery and the timeline have followed. */
@@ -67,11 +69,7 @@ public final class RemovalVerticle extends VerticleBase {
         bus.answer(
                 RemovalApi.HIDE,
                 asked -> entries(asked).compose(found -> write(asked.owner(), false, removal -> removal.hide(found))));
-        bus.answer(
-                RemovalApi.DELETE,
-                asked -> entries(asked.selection())
-                        .compose(found -> write(
-                                asked.selection().owner(), asked.dryRun(), removal -> removal.delete(found, asked))));
+        bus.answer(RemovalApi.DELETE, this::delete);
         bus.answer(RemovalApi.RESTORE, asked -> write(asked.owner(), false, removal -> removal.restore(asked.ids())));
         bus.answer(
                 RemovalApi.WITHDRAW,
@@ -95,6 +93,17 @@ public final class RemovalVerticle extends VerticleBase {
                 asked -> read(asked.owner(), marks -> marks.check(asked.period(), asked.items())));
         bus.answer(MarkApi.TRANSFER, asked -> write(asked.read().owner(), false, removal -> removal.transfer(asked)));
         return Future.succeededFuture();
+    }
+
+    private Future<RemovalApi.Outcome> delete(RemovalApi.Delete asked) {
+        Owner owner = asked.selection().owner();
+        Future<RemovalApi.Outcome> deleted = entries(asked.selection())
+                .compose(found -> write(owner, asked.dryRun(), removal -> removal.delete(found, asked)));
+        if (asked.dryRun()) {
+            return deleted;
+        }
+        return deleted.compose(outcome -> bus.ask(TailApi.CLEAR_HELD, new TailApi.ClearHeld(owner, Set.of()))
+                .map(outcome));
     }
 
     private <T> Future<T> read(Owner owner, Query<T> query) {

@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -59,6 +60,7 @@ final class Deletion {
     private final DeletedTime time;
     private final TransactionChange change;
     private final Map<String, Long> removedKinds = new TreeMap<>();
+    private final List<String> placeFiles = new ArrayList<>();
 
     Deletion(Connection connection, Owner owner, DeletedTime time, boolean hint) {
         this.connection = connection;
@@ -142,6 +144,7 @@ final class Deletion {
                 removed.values().stream().mapToLong(n -> n).sum(),
                 removedKinds,
                 redacted,
+                placeFiles,
                 new AffectedFiles(connection, shard).ofDeletion(time, options.originals()));
     }
 
@@ -172,6 +175,9 @@ final class Deletion {
             var remaining = stream.kind() == ObservationKind.DOCUMENT
                     ? PlaceFiles.findRemaining(new MixedStream(connection, shard, stream), part)
                     : days.without(part);
+            if (stream.kind() == ObservationKind.DOCUMENT) {
+                placeFiles.addAll(new MixedStream(connection, shard, stream).listLostPaths(remaining));
+            }
             if (!remaining.isEmpty()) {
                 long before = days.known(remaining.keySet()).values().stream()
                         .mapToLong(StoredDays.Known::n)

@@ -78,9 +78,6 @@ final class KindRemoval {
         if (asked.id().isEmpty()) {
             new QuarantineEraser(connection, shard).clearMessagesOfKinds(asked.kinds());
             change.events().forgetKinds(wholeKinds);
-            if (asked.kinds().contains(ObservationKind.FIX)) {
-                statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
-            }
         }
         removed += removal.removeKinds(addJournals(all), kinds);
         removal.chooseVersions();
@@ -95,7 +92,15 @@ final class KindRemoval {
     KindsCounted count() throws SQLException {
         requireKnownImport();
         Set<UUID> own = new HashSet<>(statements.queryList("kinds_own_readings", UUID.class, shard, asked.id()));
-        return new KindsCounted(new ReadingRemoval(connection, shard, change).count(addJournals(own), asked.kinds()));
+        var removal = new ReadingRemoval(connection, shard, change);
+        return new KindsCounted(
+                removal.count(addJournals(own), asked.kinds()),
+                asked.kinds().contains(ObservationKind.PLACE) ? removal.listPlaceFiles(own) : List.of(),
+                asked.id().isEmpty()
+                        ? new QuarantineEraser(connection, shard)
+                                .findMessagesOfKinds(asked.kinds())
+                                .size()
+                        : 0);
     }
 
     /** Removes music or films, and notes in {@code lost} how many each reading had. */

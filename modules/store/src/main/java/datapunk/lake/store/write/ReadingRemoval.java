@@ -120,6 +120,17 @@ public final class ReadingRemoval {
         return counts;
     }
 
+    /** Lists the first paths of the files about places that only these readings have. */
+    List<String> listPlaceFiles(Set<UUID> readings) throws SQLException {
+        List<String> paths = new ArrayList<>();
+        for (Portion portion : portions(readings, KindCodes.of(Set.of(ObservationKind.DOCUMENT)))) {
+            var remaining =
+                    openDays(portion.stream(), new PendingFixes(Map.of())).findRemaining(portion.days(), readings);
+            paths.addAll(new MixedStream(connection, shard, portion.stream()).listLostPaths(remaining));
+        }
+        return paths;
+    }
+
     private static long countLost(Map<Integer, SupportBitmap> selected, Map<Integer, SupportBitmap> remaining) {
         return selected.entrySet().stream()
                 .mapToLong(day -> day.getValue().countWithout(remaining.getOrDefault(day.getKey(), day.getValue())))

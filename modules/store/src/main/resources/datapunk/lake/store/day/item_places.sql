@@ -1,5 +1,6 @@
 -- The items of some days in their stored order. Only those about places have a text.
-select d.day, case when is_about_places(s.kind, s.feed, i.attributes, i.body) then coalesce(i.body, '') end
+select d.day, case when is_about_places(s.kind, s.feed, i.attributes, i.body) then coalesce(i.body, '') end,
+       coalesce(i.attributes ->> 'path', i.title, '')
 from stream s
 cross join unnest(?::int[]) d(day)
 cross join lateral (

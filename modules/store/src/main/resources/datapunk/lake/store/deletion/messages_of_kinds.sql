@@ -1,16 +1,18 @@
--- Clears the quarantined messages of the devices and gateways that have sent any of some kinds.
--- If asked, it also clears those of devices from which nothing was ever accepted.
-with asked(shard, kinds, includes_unknown) as (
-    values (?::int, ?::text[], ?::boolean)
-), sent as (
-    select unnest(array[d.id, d.gateway]) as device, selected_kind(s.kind, s.feed) as kind
+-- The quarantined messages of the devices and gateways that have sent any of some kinds, or whose app is made for them.
+-- Any message may have a position.
+with asked(shard, kinds) as (
+    values (?::int, ?::text[])
+), senders as (
+    select unnest(array[d.id, d.gateway]) as device
     from asked a
     join live_device d on d.shard_key = a.shard
-    join stream s on s.shard_key = a.shard and s.feed = 'live.' || d.id
+    where d.settings ->> 'app' like 'health-%' and 'steps' = any (a.kinds)
+       or d.settings ->> 'app' = 'listenbrainz' and 'watch' = any (a.kinds)
+       or exists (select from stream s
+                  where s.shard_key = a.shard and s.feed = 'live.' || d.id and selected_kind(s.kind, s.feed) = any (a.kinds))
 )
-update rejected_message m
-set message = null, rejects = (select jsonb_agg(r || '{"fragment": ""}') from jsonb_array_elements(rejects) r)
+select m.id
 from asked a
-join journal j on j.shard_key = a.shard
-where m.shard_key = a.shard and m.journal = j.id and m.message is not null
-  and coalesce((select bool_or(kind = any (kinds)) from sent cross join asked where device = j.device), a.includes_unknown)
+join rejected_message m on m.shard_key = a.shard and m.message is not null
+where 'fix' = any (a.kinds)
+   or m.journal in (select id from journal where shard_key = a.shard and device in (select device from senders))

@@ -44,6 +44,7 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
                  concat('profile:', left(i.attributes ->> 'profile', 300)),
                  'background:' || is_background(s.feed, i.attributes, null)]
             when %2$s and is_about_places(s.kind, s.feed, i.attributes, i.body) then array['places:true']
+            when %2$s and s.kind = 'document' and may_reveal_places(i.attributes, i.body) then array['positions:true']
             when %2$s and s.kind = 'web_visit' then array['background:' || is_background(s.feed, i.attributes, null)]
        end
        || case when %2$s and s.kind in ('call', 'watch', 'event') and i.t_end > i.start and isfinite(i.t_end)

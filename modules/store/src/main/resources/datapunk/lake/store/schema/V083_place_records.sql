@@ -20,16 +20,25 @@ language sql immutable as $$
             | "(zone|location_name|inregions)":'
         when $3 ? 'locationSource' or $3 ->> 'path' ~* '(?x)
             (^|/) (
-              Takeout/(((Google|My)\s)?Maps|Timeline|Zeitachse|Vos\strajets|Cronolog|Spostamenti|Tijdlijn)[^/]*/
+              Takeout/(((Google|My)\s)?Maps|Timeline|Zeitachse|Vos\strajets|Cronolog|Spostamenti|Tijdlijn|Location\sHistory
+                       |Standortverlauf|Historique\sdes\spositions|Historial\sde\subicaciones|Locatiegeschiedenis)[^/]*/
             | ((Semantic\s)?Location\sHistory|Standortverlauf|Historique\sdes\spositions|Historial\sde\subicaciones
-               |Locatiegeschiedenis|Maps\s[(]|user_data_export_\d{8})[^/]*/
-            | ((dawarich|polarsteps|owntracks|foursquare)[^/]*|overland|swarm|location|trip/[^/]+_\d+)/.*[.](jsonl?|csv)$
-            | (taggings|unconfirmed_visits|venueRatings|location.history)[.](jsonl?|html)$
-            | [^/]+[.](otr[cw]|rec|gpx|kml|geojson)$ )' then true
-        when $3 ->> 'type' in ('application/json', 'application/xml', 'text/csv') then substr($4, 1, 4000) ~* '(?x)
+               |Locatiegeschiedenis|Maps\s[(]|user_data_export_\d{8}|dawarich|polarsteps|owntracks|foursquare)[^/]*/.*[.]jsonl?$
+            | (taggings|unconfirmed_visits|venueRatings|location.history|location/\w+_location\w*)[.](jsonl?|html)$
+            | [^/]+[.](otr[cw]|gpx)$ | \d{4}-\d\d[.]rec$ )' then true
+        when $3 ->> 'type' = 'application/json' then substr($4, 1, 4000) ~ '"(privacy_radius_meters|living_location|taggable_latitude)"'
+    end is true
+$$;
+
+-- Whether a file looks as if it had positions. It may be the user's own work, so it stays a document and never goes with
+-- places or a period. To read it, a key needs both kinds.
+create function may_reveal_places(attributes jsonb, body text) returns boolean language sql immutable as $$
+    select case
+        when $1 ->> 'path' ~* '(?x) [.](rec|kml|geojson)$ | (^|/)(overland|swarm|location|trip/[^/]+_\d+)/.*[.]jsonl?$
+            | (^|/)(dawarich|polarsteps|owntracks|foursquare|Location\sHistory)[^/]*/.*[.]csv$' then true
+        when $1 ->> 'type' in ('application/json', 'application/xml', 'text/csv') then substr($2, 1, 4000) ~* '(?x)
             (["_]lat|latitude|latLng)(_?E7)?"\s*:\s*"?-?[0.]*[1-9] | \slat="-?\d | ^[^\n{<]{0,200}latitude
-            | "(coordinates|waypoints|venue|living_location)"\s*:\s*[{\[] | "(privacy_radius_meters|lonlat|placeId)"
-            | (foursquare|swarmapp)[.]com'
+            | "(coordinates|waypoints|venue)"\s*:\s*[{\[] | "(lonlat|placeId)" | (foursquare|swarmapp)[.]com'
     end is true
 $$;
 

@@ -100,6 +100,7 @@ public final class LedgerJson {
                 .put("elements", sorted(elements))
                 .put("repeatedFixes", repeated == null ? 0 : repeated)
                 .put("observations", sorted(line.observations()))
+                .put("placeRecords", countPlaceRecords(line))
                 .put("partial", line.partial())
                 .put("message", line.message().orElse(null))
                 .put("bytes", line.bytes())
@@ -107,6 +108,16 @@ public final class LedgerJson {
                 .put("fewer", fewer(line.fewer()))
                 .put("masked", line.masked().isPresent() ? line.masked().getAsLong() : null)
                 .put("options", new JsonObject(new TreeMap<String, Object>(line.options())));
+    }
+
+    private static JsonObject countPlaceRecords(FileLine line) {
+        Map<String, Long> counts = new TreeMap<>();
+        line.elements().forEach((name, count) -> {
+            if (name.startsWith(ElementNames.PLACES)) {
+                counts.put(name.substring(ElementNames.PLACES.length()), count);
+            }
+        });
+        return sorted(counts);
     }
 
     private static JsonArray fewer(Map<String, Ledger.Fewer> fewer) {

@@ -45,7 +45,7 @@ final class AccountArchive {
 
     /** Writes it, with the originals in this store if there is one. Edits come first, so an import obeys them. */
     void write(Optional<OriginalStore> store) throws IOException {
-        var source = new RecordSource(bus, progress, period);
+        var source = new RecordSource(bus, progress, period, _ -> true);
         progress.expect(source.count(_ -> true), 0);
         Optional<ArchiveOriginals> originals =
                 store.map(found -> new ArchiveOriginals(bus, progress, zip, found, period));

@@ -4,9 +4,12 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.model.Item;
+import datapunk.lake.model.Observation;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.PlaceRecords;
 import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.export.RecordShape;
@@ -39,6 +42,12 @@ sealed interface ExportRequest {
         boolean includes(ExportApi.StreamSize stream) {
             return kinds.contains(
                     KindGroup.of(name).isPresent() ? KindGroup.selectAs(stream.kind(), stream.feed()) : stream.kind());
+        }
+
+        /** Whether it includes a record of such a stream. No other group has what belongs to places. */
+        boolean includesRecord(Observation record) {
+            boolean isAboutPlaces = record instanceof Item item && PlaceRecords.include(item);
+            return !isAboutPlaces || KindGroup.of(name).isEmpty();
         }
     }
 

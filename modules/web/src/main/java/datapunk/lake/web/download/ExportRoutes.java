@@ -142,7 +142,7 @@ public final class ExportRoutes {
             case ExportRequest.Records records -> {
                 response.putHeader(HttpHeaders.CONTENT_TYPE, records.format().mediaType());
                 stream(ctx, permit, (progress, out) -> {
-                    var source = new RecordSource(bus, progress, records.period());
+                    var source = new RecordSource(bus, progress, records.period(), records::includesRecord);
                     progress.expect(source.count(records::includes), 0);
                     source.write(
                             records::includes,

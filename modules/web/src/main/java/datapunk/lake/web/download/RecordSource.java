@@ -21,9 +21,11 @@ final class RecordSource {
     private final Bus bus;
     private final ExportProgress progress;
     private final Period period;
+    private final Predicate<Observation> filter;
     private final ExportApi.Contents contents;
 
-    RecordSource(Bus bus, ExportProgress progress, Period period) {
+    RecordSource(Bus bus, ExportProgress progress, Period period, Predicate<Observation> filter) {
+        this.filter = filter;
         this.bus = bus;
         this.progress = progress;
         this.period = period;
@@ -54,8 +56,11 @@ final class RecordSource {
             List<Observation> page = read(stream, versions, Optional.empty()).await();
             while (!page.isEmpty()) {
                 Future<List<Observation>> next = read(stream, versions, Optional.of(page.getLast()));
-                writer.write(page);
-                written += page.size();
+                List<Observation> selected = page.stream().filter(filter).toList();
+                if (!selected.isEmpty()) {
+                    writer.write(selected);
+                }
+                written += selected.size();
                 progress.addRecords(page.size());
                 page = next.await();
             }

@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Locations;
+import datapunk.lake.app.cli.options.RootFolderCheck;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.client.MapLink;
@@ -123,6 +124,7 @@ public final class ImportCommand implements Callable<Integer> {
     private int loadAlone() {
         LakeConfig config = options.config().onPort(0);
         Terminal out = options.terminal();
+        RootFolderCheck.checkStart(config);
         Logs.toFiles(config, StartMode.FIRST);
         out.say("No lake is running. Starting one for this import.");
         try (var lake = RunningLake.start(config, Version.text(), new StepPrinter(out::say));

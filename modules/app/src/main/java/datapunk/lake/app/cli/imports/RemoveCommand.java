@@ -75,13 +75,19 @@ public final class RemoveCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static void describe(JsonObject records, Terminal out) {
-        if (!records.isEmpty()) {
+    private static void describe(JsonObject preview, Terminal out) {
+        JsonObject records = preview.getJsonObject("records");
+        long quarantined = preview.getLong("quarantined");
+        if (!records.isEmpty() || quarantined > 0) {
             out.say("This removes:");
         }
         for (String code : records.fieldNames()) {
             String name = code.equals("fix") ? "points" : code.replace('_', ' ');
             out.say("  " + name + ": " + TextFormat.number(records.getLong(code), "record"));
+        }
+        preview.getJsonArray("placeFiles").forEach(path -> out.say("  the whole document " + path));
+        if (quarantined > 0) {
+            out.say("  " + TextFormat.number(quarantined, "quarantined message") + ", which may also have other data");
         }
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.service;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.RootFolderCheck;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.Logs;
@@ -75,6 +76,7 @@ public final class ServiceCommand implements Callable<Integer> {
     }
 
     static RunningLake start(LakeConfig config, Terminal out) {
+        RootFolderCheck.checkStart(config);
         Logs.toFiles(config, StartMode.FIRST);
         return RunningLake.start(config, Version.text(), new StepPrinter(out::say));
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param observations deleted records, counted once for each file that reported them
  * @param removed distinct deleted records, by kind
  * @param redacted records that stay but lose their position, by kind
+ * @param placeFiles the first paths of the files of location sources that are deleted whole
  * @param files the imported files that contain positions of the period
  */
 public record DeletionReport(
@@ -23,11 +24,13 @@ public record DeletionReport(
         long observations,
         Map<String, Long> removed,
         Map<String, Long> redacted,
+        List<String> placeFiles,
         List<AffectedFile> files)
         implements BusMessage {
     public DeletionReport {
         removed = Map.copyOf(removed);
         redacted = Map.copyOf(redacted);
+        placeFiles = List.copyOf(placeFiles);
         files = List.copyOf(files);
     }
 

@@ -36,6 +36,11 @@ public record FeedItem(
     /** The position is unknown. */
     public static final long NO_CELL = -1;
 
+    /** Whether it is a document that looks as if it had positions. This is known only if its texts were requested. */
+    public boolean mayRevealPlaces() {
+        return tags.envelope().containsKey("positions");
+    }
+
     /** Whether it belongs to places although its kind does not. This is known only if its texts were requested. */
     public boolean isAboutPlaces() {
         return tags.envelope().containsKey("places");

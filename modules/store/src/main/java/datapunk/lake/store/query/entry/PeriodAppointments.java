@@ -57,11 +57,17 @@ public final class PeriodAppointments {
         boolean isOnQuarters =
                 (!hasStart || period.from() % QUARTER_HOUR == 0) && (!hasEnd || period.to() % QUARTER_HOUR == 0);
         LongUnaryOperator convert = lastsWholeDays && isOnQuarters
-                ? time -> Math.floorDiv(time + LARGEST_OFFSET, Fix.DAY) * Fix.DAY
+                ? time -> findMidnight(snapshot, time)
                 : time -> readUsersClock(snapshot, time);
         long from = hasStart ? convert.applyAsLong(period.from()) : period.from();
         long to = hasEnd ? convert.applyAsLong(period.to()) : period.to();
         return new Period(from, Math.max(to, from + 1));
+    }
+
+    /** Across the date line, one instant is midnight of two dates. Where the user was decides between them. */
+    private static long findMidnight(LakeSnapshot snapshot, long time) {
+        long local = readUsersClock(snapshot, time);
+        return local % Fix.DAY == 0 ? local : Math.floorDiv(time + LARGEST_OFFSET, Fix.DAY) * Fix.DAY;
     }
 
     private static long readUsersClock(LakeSnapshot snapshot, long time) {
