@@ -12,11 +12,12 @@ import java.util.stream.Stream;
  *
  * <p>Such a table begins at its header, which may be in any row. In running text, the header must also name a column
  * that usually goes with passwords: {@code Site | Password} is one, and {@code Password | see page 3} is not. The table
- * ends before two lines that have no cells, because a single one may be a subheading.
+ * ends before two lines that have no cells, because a single one may be a subheading. Three or more columns above a
+ * row of the same width need no such name.
  */
 public final class PasswordTables {
     /** Takes the place of the rows that are left out. */
-    static final String MASK = "•••";
+    public static final String MASK = "•••";
 
     private static final int MAX_NAME_LENGTH = 30;
     private static final String WORDS =
@@ -31,6 +32,8 @@ public final class PasswordTables {
             "(?i)\\b(reset|changed?|forgot(ten)?|lost|update|expired|policy|manager|.{1,2}ndern|vergessen|zur.{1,2}cksetzen)\\b");
     private static final Pattern SENTENCE = Pattern.compile("(?i)\\p{L}{4}[.!]\\s*$|, (and|or) |( \\p{L}++){5}");
     private static final Pattern DECORATION = Pattern.compile("[\"*`]");
+    private static final Pattern FEW_NAMES = Pattern.compile("[-\\p{L}]++( (?!and |und |or |oder )[-\\p{L}]++){2,5}");
+    private static final Pattern FEW_WORDS = Pattern.compile("^\\S++(\\s\\S++){1,6}$");
     private static final Pattern BAR = Pattern.compile("\\|");
     private static final Pattern GAP = Pattern.compile("\t| {2}");
     private static final List<Pattern> SEPARATORS = List.of(BAR, GAP, Pattern.compile(";"), Pattern.compile(","));
@@ -52,17 +55,33 @@ public final class PasswordTables {
         List<String> kept = new ArrayList<>();
         int at = 0;
         while (at < lines.size()) {
-            Optional<Pattern> separator = findHeaderSeparator(lines.get(at));
-            int last = separator.isPresent() ? findLastRow(lines, at, separator.get()) : at;
+            Optional<Pattern> row = findRowPattern(lines, at);
+            int last = row.isPresent() ? findLastRow(lines, at, row.get()) : at;
             kept.add(last > at ? MASK : lines.get(at));
             at = last + 1;
         }
         return String.join("\n", kept);
     }
 
-    private static Optional<Pattern> findHeaderSeparator(String line) {
+    /** If a line is a header, returns what the rows below it contain. */
+    private static Optional<Pattern> findRowPattern(List<String> lines, int at) {
+        String line = lines.get(at);
         if (!mentionsPasswords(line)) {
             return Optional.empty();
+        }
+        if (isHeaderWithoutGaps(line)) {
+            return Optional.of(FEW_WORDS);
+        }
+        for (Pattern separator : List.of(BAR, GAP)) {
+            List<String> cells = split(line, separator);
+            boolean isAboveRow =
+                    at + 1 < lines.size() && split(lines.get(at + 1), separator).size() == cells.size();
+            if (isAboveRow
+                    && cells.size() > 2
+                    && !line.contains(":")
+                    && cells.stream().skip(1).anyMatch(PasswordTables::isName)) {
+                return Optional.of(separator);
+            }
         }
         // A sentence such as "Give your name, email, password, and age." has commas too.
         List<Pattern> separators = SENTENCE.matcher(line).find() ? List.of(BAR, GAP) : SEPARATORS;
@@ -71,11 +90,23 @@ public final class PasswordTables {
                 .findFirst();
     }
 
-    private static int findLastRow(List<String> lines, int header, Pattern separator) {
+    /** OCR and the stored text of a PDF have single spaces between cells, as in {@code Site User Password}. */
+    private static boolean isHeaderWithoutGaps(String line) {
+        if (!FEW_NAMES.matcher(line).matches() || isTopic(line)) {
+            return false;
+        }
+        long columns = Stream.of(line.split(" "))
+                .filter(word -> Character.isUpperCase(word.charAt(0)))
+                .filter(COMPANION.asMatchPredicate())
+                .count();
+        return columns > 1;
+    }
+
+    private static int findLastRow(List<String> lines, int header, Pattern row) {
         int last = header;
         int others = 0;
         for (int i = header + 1; i < lines.size() && others < 2; i++) {
-            if (separator.matcher(lines.get(i)).find()) {
+            if (row.matcher(lines.get(i)).find()) {
                 last = i;
                 others = 0;
             } else if (!lines.get(i).isBlank()) {

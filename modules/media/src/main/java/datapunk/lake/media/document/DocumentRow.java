@@ -4,6 +4,7 @@ import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.formats.documents.PasswordTables;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
@@ -76,6 +77,8 @@ record DocumentRow(
                 : List.of();
         List<Integer> sparse = IntStream.rangeClosed(1, pages.size())
                 .filter(page -> Extraction.isSparse(pages.get(page - 1)))
+                // OCR would bring back a table of passwords that was left out.
+                .filter(page -> !pages.get(page - 1).contains(PasswordTables.MASK))
                 .boxed()
                 .toList();
         Extraction marked = sparse.isEmpty()

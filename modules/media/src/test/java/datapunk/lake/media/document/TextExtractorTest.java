@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.formats.ContentHead;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -167,6 +169,27 @@ class TextExtractorTest {
         assertEquals(
                 new Extraction(TextState.SECRET, "", 1, false, null),
                 PageCollector.filterStored(FileType.SPREADSHEET, stored));
+    }
+
+    @Test
+    void aTableOfPasswordsIsFoundWithoutGapsOrUsualColumns() {
+        String after = "\nThis line has too many words to be a row.";
+        for (String table : List.of(
+                "Site User Password\nbank ada hunter\nshop hunter", "Where  Who  Password\nbank  ada  hunter")) {
+            var stored = new Extraction(TextState.READY, table + after, 1, false, null);
+            assertEquals(
+                    "•••" + after,
+                    PageCollector.filterStored(FileType.PDF, stored).text());
+        }
+    }
+
+    @Test
+    void aPageThatHadOnlyPasswordsIsNotTakenForAScan() {
+        Extraction read =
+                new PageCollector(100).add("Site\tPassword\nbank\thunter\f\f").finish(FileType.PDF, null);
+        var id = new DocumentId(DocumentRow.toItemId(0, UUID.randomUUID()), 0);
+        var row = new DocumentRow(id, FileType.PDF, 1, 100, null, read, new DocumentRow.Scans(List.of(), 0, ""));
+        assertEquals(List.of(2), row.withText(null, read).scans().pages());
     }
 
     @Test
