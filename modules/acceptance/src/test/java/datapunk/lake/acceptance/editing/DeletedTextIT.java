@@ -223,9 +223,10 @@ class DeletedTextIT {
     }
 
     private void uploadCard(String uid, String name, int year) throws IOException {
-        String card =
-                "BEGIN:VCARD\nVERSION:3.0\nUID:%s-1234-5678-9012-345678901234\nFN:%s\nREV:%d0101T000000Z\nEND:VCARD\n";
-        http.upload(write(year + ".vcf", card.formatted(uid, name, year)));
+        http.upload(write(
+                year + ".vcf",
+                "BEGIN:VCARD\nVERSION:3.0\nUID:%s-1234-5678-9012-345678901234\nFN:%s\nREV:%d0101T000000Z\nEND:VCARD\n"
+                        .formatted(uid, name, year)));
     }
 
     @Test

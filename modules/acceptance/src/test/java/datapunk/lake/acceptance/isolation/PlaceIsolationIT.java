@@ -134,9 +134,10 @@ class PlaceIsolationIT {
 
     /** The distinct values of an expression in the account's rows. */
     private List<String> select(String value, String from) {
-        String sql =
-                "select coalesce(json_agg(distinct %1$s) filter (where %1$s is not null), '[]') from %2$s where shard_key = %3$d";
-        return new JsonArray(lake.database().queryText(sql.formatted(value, from, lake.readAccountId())))
+        return new JsonArray(lake.database()
+                        .queryText(
+                                "select coalesce(json_agg(distinct %1$s) filter (where %1$s is not null), '[]') from %2$s where shard_key = %3$d"
+                                        .formatted(value, from, lake.readAccountId())))
                 .stream().map(String::valueOf).toList();
     }
 

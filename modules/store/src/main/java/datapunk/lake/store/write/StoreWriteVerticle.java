@@ -99,12 +99,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(done -> afterPublishing(done.change(), Done.DONE)));
         bus.answer(ExportApi.IMPORT_CORRECTIONS, this::importCorrections);
         answerDeletions(writer.deletions());
-        WatchedFolders folders = writer.folders();
-        answerRead(FolderStoreApi.LIST, question -> folders.list());
-        answer(FolderStoreApi.ADD, folders::add);
-        answer(FolderStoreApi.REMOVE, folders::remove);
-        answerRead(FolderStoreApi.KNOWN, folders::known);
-        answer(FolderStoreApi.ADD_KNOWN, folders::know);
+        answerFolders(writer.folders());
         answerRead(RereadApi.LIST_OUTDATED, writer::outdated);
         answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
         answer(RereadApi.FIND_FOLDER, writer::findFolder);
@@ -122,6 +117,14 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(_ -> removing(remove.owner(), () -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
+    }
+
+    private void answerFolders(WatchedFolders folders) {
+        answerRead(FolderStoreApi.LIST, question -> folders.list());
+        answer(FolderStoreApi.ADD, folders::add);
+        answer(FolderStoreApi.REMOVE, folders::remove);
+        answerRead(FolderStoreApi.KNOWN, folders::known);
+        answer(FolderStoreApi.ADD_KNOWN, folders::know);
     }
 
     private void answerOriginals(OriginalRows originals) {
