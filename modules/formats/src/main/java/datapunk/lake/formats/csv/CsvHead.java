@@ -20,7 +20,11 @@ public record CsvHead(List<List<String>> rows) {
 
     /** The first rows of this head. The last one may be cut. */
     public static CsvHead of(ContentHead head) {
-        boolean other = head.startsWith('{') || head.startsWith('[') || head.startsWith('<') || isBinary(head);
+        boolean other = head.startsWith('{')
+                || head.startsWith('[')
+                || head.startsWith('<')
+                || head.latin1(5).equals("%PDF-")
+                || isBinary(head);
         return other ? NONE : head.look(CsvHead.class, h -> new CsvHead(CsvTable.firstRows(h, ROWS)));
     }
 
