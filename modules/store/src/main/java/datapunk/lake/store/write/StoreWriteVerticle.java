@@ -121,7 +121,7 @@ public final class StoreWriteVerticle extends VerticleBase {
 
     private void answerFolders(WatchedFolders folders) {
         answerRead(FolderStoreApi.LIST, question -> folders.list());
-        answer(FolderStoreApi.ADD, folders::add);
+        bus.answer(FolderStoreApi.ADD, folder -> threads.write(() -> folders.add(folder)));
         answer(FolderStoreApi.REMOVE, folders::remove);
         answerRead(FolderStoreApi.KNOWN, folders::known);
         answer(FolderStoreApi.ADD_KNOWN, folders::know);
