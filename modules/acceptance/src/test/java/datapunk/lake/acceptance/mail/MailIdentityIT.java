@@ -214,6 +214,21 @@ class MailIdentityIT {
     }
 
     @Test
+    void emailsFromAListAreSeparateIfTheirSubjectsDiffer() throws IOException {
+        String list = "List-Id: <news.x>\n";
+        String fares = mail("<news@x>", "1 Mar 1995 08", "Fares", list);
+        String routes = mail("<news@x>", "1 Mar 1995 08", "Routes", list);
+        load("fares.eml", fares.getBytes(UTF_8));
+        load("1995.mbox", mailbox(routes, fares));
+        assertThreads(1995, "Fares", "Routes");
+
+        change("delete", id(1995, "Fares"));
+        String tagged = mail("<news@x>", "1 Mar 1995 08", "[news] Fares", list);
+        load("later.mbox", mailbox(tagged, mail("<news@x>", "1 Mar 1995 08", "Ships", list)));
+        assertThreads(1995, "Routes", "Ships");
+    }
+
+    @Test
     void aDateInTheFutureGivesWayToTheTimeOfReceipt() throws IOException {
         load(
                 "2005.mbox",

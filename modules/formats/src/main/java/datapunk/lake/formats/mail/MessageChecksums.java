@@ -3,6 +3,8 @@ package datapunk.lake.formats.mail;
 import datapunk.lake.model.hash.Sha256;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Computes the checksums that tell apart emails with one {@code Message-ID} and time.
@@ -17,6 +19,8 @@ import java.util.UUID;
 final class MessageChecksums {
     /** Apple Mail and Thunderbird leave these headers in a part whose attachment they have taken out. */
     private static final List<String> DETACHED_HEADERS = List.of("X-Apple-Content-Length", "X-Mozilla-Altered");
+
+    private static final Pattern TAGS_AND_BLANKS = Pattern.compile("\\[[^\\[\\]]*+]|\\s");
 
     private MessageChecksums() {}
 
@@ -42,6 +46,19 @@ final class MessageChecksums {
         }
         boolean isTextShortened = text.length() >= Message.LONGEST_TEXT;
         return isTextShortened ? List.of(encoded.id()) : List.of(encoded.id(), readable.id());
+    }
+
+    /**
+     * Returns the checksums of a copy from a mailing list, whose footer can differ for each subscriber. They cover only the
+     * subject, encoded and decoded, without tags such as {@code [crew]}.
+     */
+    static List<UUID> computeForListCopy(Headers headers, String subject) {
+        return Stream.of(headers.first("Subject"), subject)
+                .map(form -> new Sha256()
+                        .add(TAGS_AND_BLANKS.matcher(form).replaceAll(""))
+                        .id())
+                .distinct()
+                .toList();
     }
 
     private static boolean isDetached(MailPart part) {

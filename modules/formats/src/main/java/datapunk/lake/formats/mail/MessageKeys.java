@@ -40,9 +40,12 @@ final class MessageKeys {
                 ? ItemRecord.key(headers.first("From"), headers.first("Date"), subject, letters(text))
                 : id;
         String former = id.isEmpty() ? key : id;
-        // A mailing list changes the subject and text of its copy, which is still the same email.
+        // A mailing list changes the subject and text of its copy, which is still the same email. Its copies are a
+        // family of their own, so that the first of them shares its ID with the email as it was sent.
         if (LIST_HEADERS.stream().anyMatch(name -> !headers.first(name).isEmpty())) {
-            return new Key(key, former, Optional.empty());
+            UUID copies = new Sha256().add(ItemRecord.key(key, time, "list")).id();
+            var hashes = new ContentHashes(copies, MessageChecksums.computeForListCopy(headers, subject));
+            return new Key(key, former, Optional.of(hashes));
         }
         List<String> files = message.files().stream().map(MailPart::fileName).toList();
         long content = letters(subject + files + text);
