@@ -54,6 +54,8 @@ class Lake {
   #overview = ''
   /** Whether a change came while nobody could see the page. */
   #isBehind = false
+  /** The number of calls of `holdReloads` that have not ended. */
+  #holds = 0
   #closeSocket: (() => void) | undefined
   #refreshTimer: ReturnType<typeof setTimeout> | undefined
   #staleTimer: ReturnType<typeof setTimeout> | undefined
@@ -147,9 +149,22 @@ class Lake {
       this.#overview = text
       this.hasOnlyPoints = !!overview && !this.life && summary.fixes > 0
       this.loadedAt = Date.now()
-      this.dataVersion++
+      if (this.#holds === 0) this.dataVersion++
     } catch (e) {
       this.report(e, () => void this.refresh())
+    }
+  }
+
+  /**
+   * Keeps components from loading again until a request has ended. The lake announces a removal before it answers the
+   * request, so a view of the removed item would fail before it is closed. The caller must refresh afterwards.
+   */
+  async holdReloads(request: Promise<unknown>): Promise<void> {
+    this.#holds++
+    try {
+      await request
+    } finally {
+      this.#holds--
     }
   }
 

@@ -7,9 +7,10 @@ import { toasts } from './toasts.svelte'
 /** Runs a change of items, calls `ondone`, and reloads what the page shows. Resolves to whether it succeeded. */
 export async function changeItems(change: Promise<api.Outcome>, ondone?: () => void): Promise<boolean> {
   try {
-    await change
+    await lake.holdReloads(change)
   } catch (e) {
     lake.report(e)
+    void lake.refresh()
     return false
   }
   ondone?.()

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import datapunk.lake.acceptance.support.BrowserSession;
@@ -16,7 +17,9 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -189,6 +192,26 @@ class ChatsPageIT extends BrowserTestCase {
         }
     }
 
+    /** The page learns of the change before its request is answered. Reloading the conversation then would give 404. */
+    private static void confirmWithLateResponse(BrowserSession session) {
+        List<Route> held = new ArrayList<>();
+        session.page.route("**/api/items/delete", held::add);
+        session.byTestId("confirm").click();
+        session.page.waitForCondition(() -> !held.isEmpty());
+
+        List<String> started = new ArrayList<>();
+        Set<String> awaited = new HashSet<>(Set.of("/api/summary", "/api/life", "/api/imports", "/api/live/devices"));
+        session.page.onRequest(request -> started.add(request.url()));
+        session.page.onRequestFinished(request -> awaited.removeIf(request.url()::contains));
+        APIResponse response = held.getFirst().fetch();
+        session.page.waitForCondition(awaited::isEmpty);
+        session.page.evaluate("() => new Promise(done => requestAnimationFrame(() => setTimeout(done)))");
+        assertEquals(
+                List.of(),
+                started.stream().filter(url -> url.contains("/api/chats/")).toList());
+        held.getFirst().fulfill(new Route.FulfillOptions().setResponse(response));
+    }
+
     @Test
     void wholeConversationsAreHiddenOrDeletedWithTheirPictures() {
         try (BrowserSession session = open(Screen.PHONE, "#/chats")) {
@@ -201,7 +224,7 @@ class ChatsPageIT extends BrowserTestCase {
             session.byTestId("open-delete-conversation").click();
             assertThat(session.byTestId("with-attachments")).isChecked();
             session.checkPage("delete-conversation");
-            session.byTestId("confirm").click();
+            confirmWithLateResponse(session);
             session.awaitText("Deleted permanently.");
             assertEquals(
                     "0",
