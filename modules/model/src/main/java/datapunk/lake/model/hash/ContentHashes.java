@@ -5,8 +5,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The hashes that tell apart files or emails whose natural key is the same. A key covers only a part of them, such as a
@@ -22,7 +20,7 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
     public static final String ATTRIBUTE = "content hashes";
 
     private static final String QUOTED_ATTRIBUTE = '"' + ATTRIBUTE + "\":";
-    private static final Pattern VALUE = Pattern.compile(" ?\\[\"x[0-9a-f]{32}\"(?:, ?\"x[0-9a-f]{32}\"){1,2}]");
+    private static final int MAX_HASHES = 3;
     private static final int DIGITS_OF_LONG = 16;
 
     /** Returns the hashes in an item's attributes. Damaged files and the items of older readers have none. */
@@ -31,23 +29,36 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
         if (name < 0) {
             return Optional.empty();
         }
-        Matcher value = VALUE.matcher(attributes).region(name + QUOTED_ATTRIBUTE.length(), attributes.length());
-        if (!value.lookingAt()) {
-            return Optional.empty();
-        }
-        String array = value.group();
+        // An import calls this for every file while it holds its locks, and a pattern would take much of that time.
+        int start = name + QUOTED_ATTRIBUTE.length();
+        int end = Math.max(start, attributes.indexOf(']', start));
+        String[] parts = attributes.substring(start, end).split("\"");
         List<UUID> hashes = new ArrayList<>();
-        for (int prefix = array.indexOf('x'); prefix >= 0; prefix = array.indexOf('x', prefix + 1)) {
-            hashes.add(parseHash(array, prefix + 1));
+        for (int quoted = 1; quoted < parts.length; quoted += 2) {
+            if (!isHash(parts[quoted])) {
+                return Optional.empty();
+            }
+            hashes.add(parseHash(parts[quoted]));
+        }
+        if (hashes.size() < 2 || hashes.size() > MAX_HASHES || !parts[0].strip().equals("[")) {
+            return Optional.empty();
         }
         return Optional.of(new ContentHashes(hashes.getFirst(), List.copyOf(hashes.subList(1, hashes.size()))));
     }
 
-    private static UUID parseHash(String text, int start) {
-        int middle = start + DIGITS_OF_LONG;
+    private static boolean isHash(String text) {
+        boolean isValid = text.length() == 1 + 2 * DIGITS_OF_LONG && text.charAt(0) == 'x';
+        for (int i = 1; isValid && i < text.length(); i++) {
+            isValid = HexFormat.isHexDigit(text.charAt(i));
+        }
+        return isValid;
+    }
+
+    private static UUID parseHash(String text) {
+        int middle = 1 + DIGITS_OF_LONG;
         return new UUID(
-                HexFormat.fromHexDigitsToLong(text, start, middle),
-                HexFormat.fromHexDigitsToLong(text, middle, middle + DIGITS_OF_LONG));
+                HexFormat.fromHexDigitsToLong(text, 1, middle),
+                HexFormat.fromHexDigitsToLong(text, middle, text.length()));
     }
 
     /** Returns an array of the family and the checksums. Each starts with a letter, so that none is masked as a card number. */

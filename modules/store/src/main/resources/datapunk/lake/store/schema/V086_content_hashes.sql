@@ -1,7 +1,9 @@
 -- Files and emails whose natural key is the same form a family, in which checksums tell them apart; see ItemFamilies.
 -- The hash at a position of the attribute: 0 is the family, and the checksums follow.
+-- Its length is checked apart from the pattern, in which {32} would make the function about four times as slow.
 create function content_hash(attributes jsonb, number int) returns uuid language sql immutable as $$
-    select case when ($1 -> 'content hashes' ->> $2) collate "C" ~ '^x[0-9a-f]{32}$'
+    select case when octet_length($1 -> 'content hashes' ->> $2) = 33
+                 and ($1 -> 'content hashes' ->> $2) collate "C" ~ '^x[0-9a-f]+$'
                 then substr($1 -> 'content hashes' ->> $2, 2)::uuid end
 $$;
 
