@@ -29,6 +29,7 @@ final class MediaBench extends ServerBench {
     private static final int PAGE_SIZE = 200;
     private static final int WARM_UP = 1000;
     private static final int POLL_MILLIS = 50;
+    private static final int RECOVERY_SECONDS = 120;
 
     /** Making the thumbnails of the large library would take hours, so each photo gets a copy of a real one. */
     private static final String FILL_THUMBNAILS = """
@@ -110,6 +111,17 @@ final class MediaBench extends ServerBench {
         }
     }
 
+    /** On a slow disk, a lock outlasts the lake's statement timeout. The lake reports that until it has tried again. */
+    private static void awaitRecovery(LakeProcess lake) throws IOException, InterruptedException {
+        for (int second = 0; second < RECOVERY_SECONDS; second++) {
+            JsonObject status = lake.json("/api/media/status", lake.key());
+            if (!status.containsKey("problem") && status.getLong("thumbnailsPending") == 0) {
+                break;
+            }
+            lake.pause(1000);
+        }
+    }
+
     private void load(LakeProcess lake, ReferenceTable database, Path folder) throws IOException, InterruptedException {
         Path sample = folder.resolve("sample.zip");
         Path library = folder.resolve("library.zip");
@@ -128,6 +140,7 @@ final class MediaBench extends ServerBench {
         put("import_and_locate_s", (System.nanoTime() - start) / 1e9);
         // The lock keeps the lake from storing failures for the files without a picture meanwhile.
         database.run("begin; lock table thumbnail in exclusive mode; " + FILL_THUMBNAILS + "; commit");
+        awaitRecovery(lake);
         awaitThumbnails(lake);
         new SearchClient(lake).awaitWords(photos);
         database.run("checkpoint");
