@@ -32,7 +32,7 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
         // An import calls this for every file while it holds its locks, and a pattern would take much of that time.
         int start = name + QUOTED_ATTRIBUTE.length();
         int end = Math.max(start, attributes.indexOf(']', start));
-        String[] parts = attributes.substring(start, end).split("\"");
+        String[] parts = attributes.substring(start, end).split("\"", -1);
         List<UUID> hashes = new ArrayList<>();
         for (int quoted = 1; quoted < parts.length; quoted += 2) {
             if (!isHash(parts[quoted])) {
