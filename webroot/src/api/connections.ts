@@ -3,6 +3,7 @@ import { getJson, postJson, send } from './http'
 
 export type Connection = Schemas['Connection']
 export type ConnectionSettings = Schemas['ConnectionSettings']
+export type FolderCount = Schemas['FolderCount']
 export type Preset = Schemas['Connections']['presets'][number]
 export type Folder = Schemas['ConnectionFolders']['folders'][number]
 

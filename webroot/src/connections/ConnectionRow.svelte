@@ -5,6 +5,7 @@
   import { w } from '../words'
   import { dateTime } from '../words/format'
   import ConnectionForm from './ConnectionForm.svelte'
+  import SyncCounts from './SyncCounts.svelte'
   import SyncProblem from './SyncProblem.svelte'
 
   /** One connection, with the state of its sync and its actions. */
@@ -43,6 +44,7 @@
     <div class="progress" aria-hidden="true"><i style:width="{(100 * done) / total}%"></i></div>
     <p class="dim small num">{s.progress(folder, done, total)}</p>
   {/if}
+  {#if c.counts.length}<SyncCounts counts={c.counts} />{/if}
   {#if c.problem}<SyncProblem {...c.problem} />{/if}
   {#if c.state !== 'removing'}
     <p class="links">

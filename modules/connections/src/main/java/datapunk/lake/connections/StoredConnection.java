@@ -65,7 +65,8 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                 readTime(row, "synced"),
                 readTime(row, "due"),
                 Optional.ofNullable(code).map(known -> new ConnectionStatus.Problem(known, detail)),
-                row.getLong("imports"));
+                row.getLong("imports"),
+                StoredCounts.decode(row.getString("counts")));
         return new StoredConnection(
                 new Owner(row.getInt("shard_key")),
                 status,

@@ -3,6 +3,7 @@ package datapunk.lake.connections;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionStatus;
+import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
 import io.vertx.core.json.JsonArray;
@@ -36,6 +37,7 @@ final class SyncRun implements SyncTarget {
     private final SyncImports imports;
     private final AtomicInteger silentSeconds = new AtomicInteger();
     private volatile Optional<JsonArray> progress = Optional.empty();
+    private volatile String counts = "[]";
 
     SyncRun(
             StoredConnection connection,
@@ -92,7 +94,8 @@ final class SyncRun implements SyncTarget {
                             .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING)),
                     this);
         }
-        return writeIfCurrent("succeeded", connection.status().next().map(Instant::toString), shard, connection.id());
+        return writeIfCurrent(
+                "succeeded", connection.status().next().map(Instant::toString), counts, shard, connection.id());
     }
 
     private void recordFailure(Throwable error) {
@@ -101,7 +104,7 @@ final class SyncRun implements SyncTarget {
                 : SyncFailure.SERVER_FAILED
                         .because("The lake could not process the server's response.")
                         .fault();
-        if (writeIfCurrent("failed", fault.code(), fault.detail(), shard, connection.id())) {
+        if (writeIfCurrent("failed", fault.code(), fault.detail(), counts, shard, connection.id())) {
             // The message of an unexpected exception could quote an address or an email.
             String cause = error instanceof FaultException
                     ? ""
@@ -169,5 +172,10 @@ final class SyncRun implements SyncTarget {
     public void reportProgress(String folder, long done, long total) {
         silentSeconds.set(0);
         progress = Optional.of(JsonArray.of(folder.replace('\0', ' '), done, total));
+    }
+
+    @Override
+    public void reportCounts(List<FolderCount> counted) {
+        counts = StoredCounts.encode(counted);
     }
 }

@@ -1,6 +1,6 @@
 -- Another host may have the key, so each process decides for itself whether the secret is needed.
 select shard_key, id, kind, name, address, user_name, allow_unencrypted, certificate, folders, since, revision, epoch,
-       coalesce(encode(secret, 'base64'), '') as secret, synced, problem,
+       coalesce(encode(secret, 'base64'), '') as secret, synced, problem, counts,
        case when mode <> 'ACTIVE' then mode
             when k.missing then 'FAILED'
             when due <= now() then 'SYNCING'

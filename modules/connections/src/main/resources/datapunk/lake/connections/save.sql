@@ -8,5 +8,6 @@ set name = excluded.name, address = excluded.address, user_name = excluded.user_
     -- Cursors say nothing about another mailbox, or about the days before the old start date.
     epoch = c.epoch + ((c.address, c.user_name) <> (excluded.address, excluded.user_name)
                        or coalesce(excluded.since, '-infinity') < coalesce(c.since, '-infinity'))::int,
-    due = case when c.mode = 'ACTIVE' then now() end, progress = null, failures = 0, problem_code = null, problem = null
+    due = case when c.mode = 'ACTIVE' then now() end, progress = null, failures = 0, problem_code = null, problem = null,
+    counts = '[]'
 where c.secret is not null

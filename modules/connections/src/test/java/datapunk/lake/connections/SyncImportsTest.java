@@ -44,7 +44,8 @@ class SyncImportsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0);
+                0,
+                List.of());
         try (var imports = new SyncImports(
                 new StoredConnection(member, status, "", 0, 0),
                 null,

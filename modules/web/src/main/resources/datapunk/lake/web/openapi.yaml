@@ -8134,7 +8134,7 @@ components:
               byDefault: {type: boolean, description: Whether it is synced if no folders are chosen.}
     Connection:
       type: object
-      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports]
+      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports, counts]
       properties:
         id: {type: string, format: uuid}
         kind: {$ref: '#/components/schemas/ConnectionKind'}
@@ -8164,6 +8164,30 @@ components:
             code: {type: string, description: 'A code of a failed test, or `sync-not-stored`.'}
             detail: {type: string}
         imports: {type: integer, description: How many of its imports are neither undone nor replaced.}
+        counts:
+          type: array
+          description: How complete each folder was at the end of the last sync. Empty if that did not get so far.
+          items: {$ref: '#/components/schemas/FolderCount'}
+    FolderCount:
+      type: object
+      required: [folder, total, fetched, leftOut, missing, mayHideOlder]
+      properties:
+        folder: {type: string}
+        total: {type: integer, description: How many records the server counts.}
+        fetched: {type: integer, description: 'How many of those the lake has fetched, also if they were deleted or undone in the lake since.'}
+        leftOut:
+          type: array
+          items:
+            type: object
+            required: [reason, count]
+            properties:
+              reason:
+                type: string
+                description: '`before-start`: older than `since`. `not-found`: the server lists the entry, but answers 404 for it.'
+                enum: [before-start, spam, trash, draft, not-found]
+              count: {type: integer}
+        missing: {type: integer, description: How many are neither fetched nor left out. A connection with any is not `synced`.}
+        mayHideOlder: {type: boolean, description: Whether the total is one at which providers stop showing older emails.}
     Connections:
       type: object
       required: [connections, presets]

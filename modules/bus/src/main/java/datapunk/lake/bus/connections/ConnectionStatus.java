@@ -14,6 +14,7 @@ import java.util.UUID;
  * @param synced when a sync last succeeded
  * @param next when the next sync is due; empty while the connection waits for its user
  * @param imports how many of its imports are neither undone nor replaced
+ * @param counts how complete each folder was at the end of the last sync; empty if that did not get so far
  */
 public record ConnectionStatus(
         UUID id,
@@ -30,7 +31,8 @@ public record ConnectionStatus(
         Optional<Instant> synced,
         Optional<Instant> next,
         Optional<Problem> problem,
-        long imports)
+        long imports,
+        List<FolderCount> counts)
         implements BusMessage {
     /** What a connection is doing. */
     public enum State {

@@ -1,5 +1,6 @@
 package datapunk.lake.connections.source;
 
+import datapunk.lake.bus.connections.FolderCount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ public interface SyncTarget {
 
     /** Reports progress. It is cheap enough to be called for every record. */
     void reportProgress(String folder, long done, long total);
+
+    /** Reports how complete the folders are, once all that the counts include is imported. It replaces an earlier report. */
+    void reportCounts(List<FolderCount> counts);
 
     /** A file, and its name in the import report. */
     record NamedFile(Path path, String name) {}

@@ -1,5 +1,6 @@
 package datapunk.lake.connections.imap;
 
+import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.source.SyncTarget;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Keeps what a sync imports in memory. */
-record RecordingTarget(Path folder, Map<String, String> cursors, List<String> imported) implements SyncTarget {
+record RecordingTarget(Path folder, Map<String, String> cursors, List<String> imported, List<FolderCount> counts)
+        implements SyncTarget {
     RecordingTarget(Path folder) {
-        this(folder, new HashMap<>(), new ArrayList<>());
+        this(folder, new HashMap<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     @Override
@@ -52,4 +54,10 @@ record RecordingTarget(Path folder, Map<String, String> cursors, List<String> im
 
     @Override
     public void reportProgress(String name, long done, long total) {}
+
+    @Override
+    public void reportCounts(List<FolderCount> counted) {
+        counts.clear();
+        counts.addAll(counted);
+    }
 }

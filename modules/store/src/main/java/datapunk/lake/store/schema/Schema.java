@@ -100,7 +100,8 @@ public final class Schema {
             "V085_left_out_attachments",
             "V086_content_hashes",
             "V087_play_kinds",
-            "V088_deleted_traces");
+            "V088_deleted_traces",
+            "V089_connection_counts");
 
     private Schema() {}
 

@@ -42,14 +42,16 @@ public final class ConnectionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return list(shared);
+        return list(shared, false);
     }
 
     @Command(name = "list", description = "List the connections and the state of their syncs.")
-    int list(@Mixin GlobalOptions options) {
+    int list(
+            @Mixin GlobalOptions options,
+            @Option(names = "--folders", description = "Show the counts of every folder.") boolean folders) {
         return run(options, lake -> {
             JsonObject found = lake.send("GET", "", null);
-            found.getJsonArray("connections").forEach(one -> show(options.terminal(), (JsonObject) one));
+            found.getJsonArray("connections").forEach(one -> show(options.terminal(), (JsonObject) one, folders));
             if (found.getJsonArray("connections").isEmpty()) {
                 options.terminal().say("No connections yet. See: " + CommandName.with("connections add --help"));
             }
@@ -170,7 +172,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
                 LockSupport.parkNanos(POLL_NANOS);
                 connection = lake.find(connection.getString("id"));
             }
-            show(out, connection);
+            show(out, connection, false);
             return connection;
         });
     }
@@ -189,7 +191,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
                 : "  Syncing…";
     }
 
-    private static void show(Terminal out, JsonObject connection) {
+    private static void show(Terminal out, JsonObject connection, boolean listsFolders) {
         String id = ImportIds.abbreviated(connection.getString("id"));
         out.say(Stream.of("name", "kind", "address", "state")
                 .map(connection::getString)
@@ -198,6 +200,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
                 ? "last synced at " + Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)
                 : "not synced yet";
         out.say("  " + TextFormat.number(connection.getLong("imports"), "import") + ", " + synced);
+        CountLines.describe(connection, listsFolders).forEach(out::say);
         if (connection.getValue("progress") != null) {
             out.say(describeProgress(connection));
         }
