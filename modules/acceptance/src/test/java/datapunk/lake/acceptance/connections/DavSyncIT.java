@@ -280,7 +280,10 @@ class DavSyncIT {
 
     @Test
     void aFeedImportsOnlyItsNewsAndCancelsOnlyWhatIsUpcoming() {
-        String past = toCalendar("p 01 Past RRULE:FREQ=DAILY;COUNT=2", "q 09 Yearly RRULE:FREQ=YEARLY;BYMONTH=2")
+        String past = toCalendar(
+                        "p 01 Past RRULE:FREQ=DAILY;COUNT=2",
+                        "q 09 Yearly RRULE:FREQ=YEARLY;BYMONTH=2",
+                        "q 10 Moved RECURRENCE-ID:20200209T100000Z")
                 .replace(year + "01", "202001");
         publish(toCalendar("a 01 Match DTSTAMP:20200101T000000Z CLASS:PUBLIC", "b 02 Final", "r1 03 Bins") + past
                 + "X-COMMENT:Cached\n");
@@ -300,11 +303,18 @@ class DavSyncIT {
         publish(toCalendar("a 04 Replay", "r3 03 Bins"));
         String second = "02 Final cancelled, 03 Bins, 04 Replay";
         assertSync("synced", 1, second);
-        assertEquals("01 Past, 02 Past, 09 Yearly cancelled", describe(2020));
-        assertEquals(3, readLatestImport().getInteger("read"));
-        publish(toCalendar("a 04 Replay", "r4 03 Bins", "z 99 Invalid"));
+        assertEquals("01 Past, 02 Past, 09 Yearly, 10 Moved", describe(2020));
+        assertEquals(0, countInFebruary());
+        assertEquals(4, readLatestImport().getInteger("read"));
+        publish(toCalendar("a 04 Replay", "r4 03 Bins", "z 99 Invalid") + past);
         assertSync("synced", 1, second);
+        assertEquals(1, countInFebruary());
         assertEquals(1, readLatestImport().getInteger("rejected"));
+    }
+
+    private long countInFebruary() {
+        return list("entries?zone=UTC&from=%d-02-01T00:00:00Z&to=%d-02-28T00:00:00Z".formatted(year, year), "entries")
+                .count();
     }
 
     private JsonObject readLatestImport() {

@@ -3,7 +3,6 @@ package datapunk.lake.connections.dav;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
 import datapunk.lake.connections.source.SyncTarget.NamedFile;
-import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Hash64;
 import java.io.IOException;
@@ -25,47 +24,31 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects what has changed since the last sync into one import. The cursor {@code part:SERIES/OCCURRENCE} has the
- * revision that was imported last, and its place in a kept original, from which a cancelled copy can be made.
- */
+/** Collects what has changed since the last sync into one import. Each part has a cursor {@code part:SERIES/OCCURRENCE}. */
 final class ChangeSet {
     private static final String PREFIX = "part:";
-    private static final String GONE = "-";
 
     private final SyncTarget target;
-    private final long now = Instant.now().getEpochSecond();
-    private final Map<String, Stored> known = new HashMap<>();
-    private final Map<PartWriter, Map<String, Stored>> written = new LinkedHashMap<>();
-    private final Map<String, Stored> gone = new HashMap<>();
+    private final Instant now = Instant.now();
+    private final Map<String, PartCursor> known = new HashMap<>();
+    private final Map<PartWriter, Map<String, PartCursor>> written = new LinkedHashMap<>();
+
+    /** The cursors that change without an import. */
+    private final Map<String, PartCursor> marked = new HashMap<>();
+
     private @Nullable PartWriter writer;
     private String name = "";
     private int added;
     private boolean lacksOriginal;
 
-    /** The value of a cursor. The position is -1 for a card, which is never cancelled. */
-    private record Stored(int epoch, Revision revision, long position, String original) {
-        static Stored parse(String text) {
-            String[] fields = text.split(" ", 7);
-            var revision = new Revision(
-                    fields[1], Integer.parseInt(fields[2]), Long.parseLong(fields[3]), Long.parseLong(fields[4]));
-            return new Stored(Integer.parseInt(fields[0]), revision, Long.parseLong(fields[5]), fields[6].intern());
-        }
-
-        String format(String key) {
-            return epoch + " " + revision.content() + " " + revision.start() + " " + revision.sequence() + " "
-                    + revision.modified() + " " + position + " " + key;
-        }
-    }
-
     ChangeSet(SyncTarget target) {
         this.target = target;
         target.readCursors(PREFIX)
-                .forEach((key, value) -> known.put(key.substring(PREFIX.length()), Stored.parse(value)));
+                .forEach((key, value) -> known.put(key.substring(PREFIX.length()), PartCursor.parse(value)));
     }
 
     /** Each collection needs its own file, because the lake shows all appointments that share a UID within a file. */
@@ -82,7 +65,7 @@ final class ChangeSet {
     }
 
     /** Adds the news in a whole calendar. */
-    void addFeed(Path file, Predicate<ItemRecord> isCancelled) throws IOException {
+    void addFeed(Path file) throws IOException {
         Map<String, Part> parts = readParts(file);
         // Some feeds invent UIDs for every request, so a new part takes the key of a vanished one with its content.
         Map<String, List<String>> vanished = new HashMap<>();
@@ -98,7 +81,7 @@ final class ChangeSet {
             matched.put(known.containsKey(key) || same.isEmpty() ? key : same.removeLast(), part);
         });
         writeChanged(file, matched);
-        cancel(vanished.values().stream().flatMap(List::stream).toList(), matched.keySet(), isCancelled);
+        cancel(vanished.values().stream().flatMap(List::stream).toList(), Set.of(), matched.keySet());
     }
 
     private Map<String, Part> readParts(Path file) throws IOException {
@@ -130,7 +113,7 @@ final class ChangeSet {
     private void writeChanged(Path file, Map<String, Part> parts) throws IOException {
         Set<String> changed = new HashSet<>();
         parts.forEach((key, part) -> {
-            Stored stored = known.get(key);
+            PartCursor stored = known.get(key);
             if (stored == null) {
                 Part.checkCount(known.size() + ++added);
             }
@@ -138,48 +121,54 @@ final class ChangeSet {
                     || stored.epoch() != target.epoch()
                     || !stored.revision().content().equals(part.revision().content())) {
                 changed.add(part.series());
+            } else if (!stored.isListed()) {
+                marked.put(key, stored.withListed(true));
             }
         });
         try (var source = new RandomAccessFile(file.toFile(), "r")) {
             for (var entry : parts.entrySet()) {
                 Part part = entry.getValue();
                 if (changed.contains(part.series())) {
-                    write(entry.getKey(), part, source, part.revision());
+                    write(entry.getKey(), part, source, part.revision(), UnaryOperator.identity());
                 }
             }
         }
     }
 
-    private void write(String key, Part part, RandomAccessFile source, Revision own) throws IOException {
+    private void write(String key, Part part, RandomAccessFile source, Revision own, UnaryOperator<String> edit)
+            throws IOException {
         if (writer == null) {
             writer = new PartWriter(target.createFile(), name);
         }
-        Stored earlier = known.get(key);
-        Revision revision = earlier == null ? own : own.placeAfter(earlier.revision(), now);
-        long position = writer.write(part, source, revision, own.content().equals(GONE));
+        PartCursor earlier = known.get(key);
+        Revision revision = earlier == null ? own : own.placeAfter(earlier.revision(), now.getEpochSecond());
+        long position = writer.write(part, source, revision, edit);
         written.computeIfAbsent(writer, _ -> new HashMap<>())
-                .put(key, new Stored(target.epoch(), revision, part.isCard() ? -1 : position, ""));
+                .put(key, new PartCursor(target.epoch(), revision, true, part.isCard() ? -1 : position, ""));
     }
 
-    /** Adds cancelled copies of vanished appointments. Tasks, notes and cards stay as they are. */
-    void cancel(Collection<String> vanished, Set<String> present, Predicate<ItemRecord> isCancelled)
-            throws IOException {
+    /**
+     * Calls off what is still to come of vanished appointments, and the whole of those that are known to be deleted.
+     * Tasks, notes and cards stay as they are.
+     */
+    void cancel(Collection<String> vanished, Set<String> deleted, Set<String> present) throws IOException {
         // If appointments share a UID, a change cannot be told from a deletion, so none of them is cancelled.
         Set<String> remaining =
                 present.stream().map(key -> key.split("\\+", 2)[0]).collect(Collectors.toSet());
         Map<String, Map<Long, String>> byOriginal = new HashMap<>();
         for (String key : vanished) {
-            Stored stored = known.get(key);
-            if (stored != null
-                    && stored.position() >= 0
-                    && !stored.revision().content().equals(GONE)) {
-                gone.put(key, new Stored(stored.epoch(), stored.revision().withContent(GONE), 0, ""));
-                if (!remaining.contains(key.split("\\+", 2)[0])
-                        && !remaining.contains(key.substring(0, key.indexOf('/') + 1))) {
-                    byOriginal
-                            .computeIfAbsent(stored.original(), _ -> new HashMap<>())
-                            .put(stored.position(), key);
-                }
+            PartCursor stored = known.get(key);
+            if (stored == null || stored.position() < 0 || !stored.isListed()) {
+                continue;
+            }
+            if (remaining.contains(key.split("\\+", 2)[0])
+                    || remaining.contains(key.substring(0, key.indexOf('/') + 1))) {
+                marked.put(key, stored.withdraw());
+            } else {
+                marked.put(key, stored.withListed(false));
+                byOriginal
+                        .computeIfAbsent(stored.original(), _ -> new HashMap<>())
+                        .put(stored.position(), key);
             }
         }
         if (!name.isEmpty()) {
@@ -194,26 +183,32 @@ final class ChangeSet {
                         OutputStream out = Files.newOutputStream(copy)) {
                     in.transferTo(out);
                 }
-                writeCancelled(copy, entry.getValue(), isCancelled);
+                writeCancelled(copy, entry.getValue(), deleted);
             }
         }
     }
 
-    private void writeCancelled(Path original, Map<Long, String> keys, Predicate<ItemRecord> isCancelled)
-            throws IOException {
+    private void writeCancelled(Path original, Map<Long, String> keys, Set<String> deleted) throws IOException {
         List<Part> parts = PartReader.read(original, keys::containsKey);
         Set<String> series = new HashSet<>();
         parts.sort(Comparator.comparing(Part::occurrence));
         try (var source = new RandomAccessFile(original.toFile(), "r")) {
             for (Part part : parts) {
-                List<ItemRecord> items = PartReader.readItems(
-                        part.readHeader(source) + part.range().read(source));
+                String key = Objects.requireNonNull(keys.get(part.range().from()));
+                Optional<UnaryOperator<String>> edit = findEdit(part, source, deleted.contains(key));
+                // A changed occurrence would disappear if the new version of its series came without it.
                 boolean followsSeries = !part.occurrence().isEmpty() && series.contains(part.series());
-                if (followsSeries
-                        || items.stream()
-                                .anyMatch(item -> item.kind() == ObservationKind.EVENT && isCancelled.test(item))) {
-                    String key = Objects.requireNonNull(keys.get(part.range().from()));
-                    write(key, part, source, part.revision().withContent(GONE));
+                if (edit.isPresent() || followsSeries) {
+                    String content = Objects.requireNonNull(known.get(key))
+                            .withdraw()
+                            .revision()
+                            .content();
+                    write(
+                            key,
+                            part,
+                            source,
+                            part.revision().withContent(content),
+                            edit.orElse(UnaryOperator.identity()));
                     if (part.occurrence().isEmpty()) {
                         series.add(part.series());
                     }
@@ -222,19 +217,28 @@ final class ChangeSet {
         }
     }
 
+    private Optional<UnaryOperator<String>> findEdit(Part part, RandomAccessFile source, boolean isDeleted)
+            throws IOException {
+        return PartReader.readItems(part.readHeader(source) + part.range().read(source)).stream()
+                .filter(item -> item.kind() == ObservationKind.EVENT)
+                .findFirst()
+                .flatMap(item -> isDeleted ? Optional.of(Cancellation.WHOLE) : new Cancellation(item, now).findEdit());
+    }
+
     /** Imports the news, if there are any, and then saves its cursors together with the given ones. */
     void commit(Map<String, String> cursors) throws IOException {
         known.clear();
-        gone.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format("")));
+        marked.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format()));
         List<NamedFile> files = new ArrayList<>();
         for (PartWriter file : written.keySet()) {
             files.add(file.finish());
         }
         if (!files.isEmpty()) {
             Iterator<String> originals = target.importFiles(files).iterator();
-            for (Map<String, Stored> parts : written.values()) {
+            for (Map<String, PartCursor> parts : written.values()) {
                 String original = originals.next();
-                parts.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format(original)));
+                parts.forEach((key, stored) ->
+                        cursors.put(PREFIX + key, stored.withOriginal(original).format()));
             }
         }
         target.saveCursors(cursors);

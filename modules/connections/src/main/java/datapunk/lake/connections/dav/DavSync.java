@@ -33,6 +33,10 @@ final class DavSync {
     private final Map<String, String> cursors = new HashMap<>();
     private final Set<String> before = new HashSet<>();
     private final Set<String> after = new HashSet<>();
+
+    /** The parts of the resources that are absent, although the server has not said that they were deleted. */
+    private final Set<String> unlisted = new HashSet<>();
+
     private final List<String> problems = new ArrayList<>();
 
     DavSync(DavClient client, SyncTarget target) throws IOException {
@@ -51,11 +55,12 @@ final class DavSync {
             } catch (BadResponseException e) {
                 problems.add("\"" + collection.name() + "\" could not be listed. " + e.getMessage());
             }
-            known.forEach((key, value) ->
-                    Stream.of(value.split(" ", -1)).skip(1).forEach((cursors.containsKey(key) ? before : after)::add));
+            known.forEach((key, value) -> (cursors.containsKey(key) ? before : after).addAll(listParts(value)));
         }
         before.removeAll(after); // An appointment that has moved is still in another resource.
-        changes.cancel(before, after, _ -> true);
+        Set<String> deleted = new HashSet<>(before);
+        deleted.removeAll(unlisted);
+        changes.cancel(before, deleted, after);
         changes.commit(cursors);
         if (!problems.isEmpty()) {
             String more = problems.size() == 1 ? "" : " There were " + problems.size() + " problems in all.";
@@ -67,6 +72,10 @@ final class DavSync {
         return "resource:" + Part.hash(collection.id()) + ":";
     }
 
+    private static List<String> listParts(String cursor) {
+        return Stream.of(cursor.split(" ", -1)).skip(1).toList();
+    }
+
     private void sync(DavCollection collection, Map<String, String> known) throws IOException {
         target.reportProgress(collection.name(), 0, 0);
         String prefix = toPrefix(collection);
@@ -74,13 +83,16 @@ final class DavSync {
         String token = target.readCursors(tokenKey).getOrDefault(tokenKey, "");
         Listing listing = client.list(collection.url(), token.startsWith(epoch) ? token.substring(epoch.length()) : "");
         Map<String, Resource> present = listing.present();
-        for (String key : known.keySet()) {
+        known.forEach((key, value) -> {
             String id = key.substring(prefix.length());
-            if (!present.containsKey(id)
-                    && (listing.isComplete() || listing.deleted().contains(id))) {
+            if (!present.containsKey(id) && listing.deleted().contains(id)) {
                 cursors.put(key, "");
+            } else if (!present.containsKey(id) && listing.isComplete()) {
+                // A GET would prove nothing, because Open-Xchange can answer 404 for what has only left its period.
+                cursors.put(key, "");
+                unlisted.addAll(listParts(value));
             }
-        }
+        });
         List<Resource> wanted = new ArrayList<>();
         present.forEach((id, resource) -> {
             if (resource.tag().isEmpty() || !known.getOrDefault(prefix + id, "").startsWith(epoch + resource.tag())) {

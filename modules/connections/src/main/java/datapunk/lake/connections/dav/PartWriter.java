@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,8 +31,8 @@ final class PartWriter {
         this.name = name;
     }
 
-    /** Appends a part with a revision, and returns its position. */
-    long write(Part part, RandomAccessFile source, Revision revision, boolean isCancelled) throws IOException {
+    /** Appends a part with a revision and an edit of its text, and returns its position. */
+    long write(Part part, RandomAccessFile source, Revision revision, UnaryOperator<String> edit) throws IOException {
         String header = part.readHeader(source);
         if (!header.equals(openHeader)) {
             byte[] title = ("X-WR-CALNAME:" + name.replace("\\", "\\\\")).getBytes(StandardCharsets.UTF_8);
@@ -39,7 +40,7 @@ final class PartWriter {
             append(name.isEmpty() ? header : insert(header, new String(title, StandardCharsets.ISO_8859_1)));
             openHeader = header;
         }
-        String text = part.range().read(source);
+        String text = edit.apply(part.range().read(source));
         if (!part.isCard()) {
             // DTSTAMP dates the file, which decides between a sync and an export if nothing else does.
             text = insert(STAMP.matcher(text).replaceAll(""), "DTSTAMP:" + now);
@@ -52,7 +53,7 @@ final class PartWriter {
             text = replace(text, part.isCard() ? "REV" : "LAST-MODIFIED", time);
         }
         long position = size;
-        append(isCancelled ? replace(text, "STATUS", "CANCELLED") : text);
+        append(text);
         return position;
     }
 
@@ -62,13 +63,13 @@ final class PartWriter {
         return new NamedFile(path, title + (openHeader.isEmpty() ? ".vcf" : ".ics"));
     }
 
-    private static String replace(String text, String property, String value) {
+    static String replace(String text, String property, String value) {
         String renamed = text.replaceAll("(?i)(?<=[\r\n])" + property + "[;:]", "X-LAKE-SERVER-$0");
         String absent = renamed.equals(text) ? "\r\nX-LAKE-SERVER-" + property + ":none" : "";
         return insert(renamed, property + ":" + value + absent);
     }
 
-    private static String insert(String text, String line) {
+    static String insert(String text, String line) {
         return FIRST_LINES.matcher(text).replaceFirst("$0" + Matcher.quoteReplacement(line) + "\r\n");
     }
 

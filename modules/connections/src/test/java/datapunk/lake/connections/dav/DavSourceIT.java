@@ -1,0 +1,108 @@
+package datapunk.lake.connections.dav;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import datapunk.lake.connections.source.RemoteAccount;
+import datapunk.lake.connections.source.RemoteSource;
+import datapunk.lake.model.ItemRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a sync imports from servers that behave like the large providers. */
+class DavSourceIT {
+    private static final int PAST = 2020;
+    private static final int FUTURE = 2099;
+
+    private final ScriptedDav server = new ScriptedDav();
+    private final MemoryTarget lake;
+
+    DavSourceIT(@TempDir Path folder) throws IOException {
+        lake = new MemoryTarget(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private static String toCalendar(String title, int year) {
+        return """
+        BEGIN:VCALENDAR
+        BEGIN:VEVENT
+        UID:%s
+        SUMMARY:%s
+        DTSTART:%d0101T100000Z
+        END:VEVENT
+        END:VCALENDAR
+        """.formatted(title, title, year);
+    }
+
+    private void put(String title, int year) {
+        server.put("/home/" + title + ".ics", toCalendar(title, year));
+    }
+
+    /** Syncs the calendars, and returns the titles of what that has imported. */
+    private String sync() throws IOException {
+        return sync(DavSource.CALDAV, server.describe("/"));
+    }
+
+    private String sync(RemoteSource source, RemoteAccount account) throws IOException {
+        int before = lake.imported.size();
+        source.sync(account, lake);
+        List<String> titles = new ArrayList<>();
+        for (String file : lake.imported.subList(before, lake.imported.size())) {
+            for (ItemRecord item : PartReader.readItems(file)) {
+                boolean isCancelled = String.valueOf(item.attributes()).contains("\"STATUS\":\"CANCELLED\"");
+                titles.add(item.texts().title() + (isCancelled ? " cancelled" : ""));
+            }
+        }
+        return String.join(", ", titles.stream().sorted().toList());
+    }
+
+    /**
+     * Open-Xchange lists only the period from {@code com.openexchange.caldav.interval.start}, and some versions answer
+     * 404 for anything older (open-xchange/appsuite-middleware, {@code documentation/configuration/CalDAV.md} and {@code
+     * CalDAVFolderCollection.getObject}).
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"expired token", "full sync", "no tokens"})
+    void aListingThatLacksAppointmentsCancelsOnlyWhatIsToCome(String cause) throws IOException {
+        put("Dentist", PAST);
+        put("Party", FUTURE);
+        server.put("/home/empty.ics", "BEGIN:VCALENDAR\nEND:VCALENDAR\n");
+        assertEquals("Dentist, Party", sync());
+        server.files.keySet().removeIf(path -> !path.contains("empty"));
+        switch (cause) {
+            case "expired token" -> server.expireToken();
+            case "full sync" -> lake.startEpoch();
+            default -> server.refusedQueries.add("sync-collection");
+        }
+        assertEquals("Party cancelled", sync());
+        assertEquals("", sync());
+
+        put("Dentist", PAST);
+        put("Party", FUTURE);
+        assertEquals(cause.equals("full sync") ? "Dentist, Party" : "Party", sync());
+        server.refusedQueries.clear();
+        assertEquals("", sync());
+        server.delete("/home/Dentist.ics");
+        assertEquals("Dentist cancelled", sync());
+    }
+
+    @Test
+    void aPastAppointmentThatMovesToAnotherCalendarIsNotCancelled() throws IOException {
+        put("Dentist", PAST);
+        put("Party", PAST);
+        assertEquals("Dentist, Party", sync());
+        server.delete("/home/Dentist.ics");
+        server.put("/work/Dentist.ics", toCalendar("Dentist", PAST));
+        assertEquals("Dentist", sync());
+    }
+}
