@@ -225,15 +225,19 @@ class DavSyncIT {
         }
     }
 
+    private void undoImports() {
+        try (var commands = lake.newClient()) {
+            list("imports?connection=" + id, "imports").forEach(one -> commands.undo(one.getString("id")));
+        }
+        lake.settle();
+    }
+
     @Test
     void anUndoneAppointmentDoesNotReturnAsCancelled() {
         put("home", "a 01 First");
         put("home/b.ics", "b 02 Undone");
         assertEquals("synced", connect("caldav", radicale.url()));
-        try (var commands = lake.newClient()) {
-            list("imports?connection=" + id, "imports").forEach(one -> commands.undo(one.getString("id")));
-        }
-        lake.settle();
+        undoImports();
         delete("home/b.ics");
         put("home/c.ics", "c 03 New");
         assertSync("sync-not-stored", 1, "03 New");
@@ -310,6 +314,32 @@ class DavSyncIT {
         assertSync("synced", 1, second);
         assertEquals(1, countInFebruary());
         assertEquals(1, readLatestImport().getInteger("rejected"));
+    }
+
+    private void publishWithNewUids(String... events) {
+        responder = (_, _, _) -> toCalendar(events).replace("UID:", "UID:" + UUID.randomUUID());
+    }
+
+    private void remove(String action, String title) {
+        List<String> ids = listEntries(year)
+                .filter(entry -> entry.getString("title").equals(title))
+                .map(entry -> entry.getString("id"))
+                .toList();
+        client.send(200, "POST", "items/" + action, JsonObject.of("ids", ids));
+    }
+
+    @Test
+    void aFullSyncRecognisesTheAppointmentsOfAFeedThatInventsUids() {
+        publishWithNewUids("a 01 Paper", "b 02 Glass", "c 03 Hidden", "d 04 Deleted");
+        assertEquals("synced", connect("ics", webUrl()));
+        remove("hide", "Hidden");
+        remove("delete", "Deleted");
+        assertEquals("synced", client.sync(id, true));
+        assertEquals("01 Paper, 02 Glass", describe(year));
+        undoImports();
+        assertEquals("synced", client.sync(id, true));
+        publishWithNewUids("a 01 Paper", "c 03 Hidden", "d 04 Deleted");
+        assertSync("synced", 1, "01 Paper, 02 Glass cancelled");
     }
 
     private long countInFebruary() {

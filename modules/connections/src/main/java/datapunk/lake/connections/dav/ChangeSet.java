@@ -6,15 +6,13 @@ import datapunk.lake.connections.source.SyncTarget.NamedFile;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Hash64;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -24,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +32,7 @@ final class ChangeSet {
     private static final String PREFIX = "part:";
 
     private final SyncTarget target;
+    private final FeedUids uids;
     private final Instant now = Instant.now();
     private final Map<String, PartCursor> known = new HashMap<>();
     private final Map<PartWriter, Map<String, PartCursor>> written = new LinkedHashMap<>();
@@ -47,6 +47,7 @@ final class ChangeSet {
 
     ChangeSet(SyncTarget target) {
         this.target = target;
+        this.uids = new FeedUids(target);
         target.readCursors(PREFIX)
                 .forEach((key, value) -> known.put(key.substring(PREFIX.length()), PartCursor.parse(value)));
     }
@@ -60,7 +61,7 @@ final class ChangeSet {
     /** Adds the news in a resource, and returns the keys of all its parts. */
     Set<String> addResource(Path file) throws IOException {
         Map<String, Part> parts = readParts(file);
-        writeChanged(file, parts);
+        writeChanged(file, parts, (_, _) -> UnaryOperator.identity());
         return parts.keySet();
     }
 
@@ -68,20 +69,33 @@ final class ChangeSet {
     void addFeed(Path file) throws IOException {
         Map<String, Part> parts = readParts(file);
         // Some feeds invent UIDs for every request, so a new part takes the key of a vanished one with its content.
-        Map<String, List<String>> vanished = new HashMap<>();
+        Map<String, Deque<String>> vanished = new HashMap<>();
         known.forEach((key, stored) -> {
             if (!parts.containsKey(key)) {
-                vanished.computeIfAbsent(stored.revision().content(), _ -> new ArrayList<>())
-                        .add(key);
+                Deque<String> same = vanished.computeIfAbsent(stored.sentContent(), _ -> new ArrayDeque<>(1));
+                // Of two equal appointments, the one that had already vanished is the last to be taken.
+                if (stored.isListed()) {
+                    same.addFirst(key);
+                } else {
+                    same.addLast(key);
+                }
             }
         });
         Map<String, Part> matched = new LinkedHashMap<>();
+        Map<String, PartCursor> renamed = new HashMap<>();
         parts.forEach((key, part) -> {
-            List<String> same = vanished.getOrDefault(part.revision().content(), List.of());
-            matched.put(known.containsKey(key) || same.isEmpty() ? key : same.removeLast(), part);
+            Deque<String> same = vanished.get(part.revision().content());
+            if (known.containsKey(key) || same == null || same.isEmpty()) {
+                matched.put(key, part);
+            } else {
+                String earlier = same.removeFirst();
+                matched.put(earlier, part);
+                renamed.put(earlier, Objects.requireNonNull(known.get(earlier)));
+            }
         });
-        writeChanged(file, matched);
-        cancel(vanished.values().stream().flatMap(List::stream).toList(), Set.of(), matched.keySet());
+        uids.restore(matched, renamed);
+        writeChanged(file, matched, (key, part) -> text -> uids.applyUid(key, part, text));
+        cancel(vanished.values().stream().flatMap(Deque::stream).toList(), Set.of(), matched.keySet());
     }
 
     private Map<String, Part> readParts(Path file) throws IOException {
@@ -104,13 +118,14 @@ final class ChangeSet {
             Revision revision = own.withContent(Part.hash(own.content() + others + context));
             byKey.put(
                     uses.getOrDefault(key, 0) > 1 ? key + "+" + own.content() : key,
-                    new Part(part.series(), part.occurrence(), revision, part.range(), part.header()));
+                    new Part(part.series(), part.occurrence(), revision, part.range(), part.header(), part.uid()));
         }
         return byKey;
     }
 
     /** A series is always written with all its changed occurrences. */
-    private void writeChanged(Path file, Map<String, Part> parts) throws IOException {
+    private void writeChanged(Path file, Map<String, Part> parts, BiFunction<String, Part, UnaryOperator<String>> edits)
+            throws IOException {
         Set<String> changed = new HashSet<>();
         parts.forEach((key, part) -> {
             PartCursor stored = known.get(key);
@@ -129,7 +144,7 @@ final class ChangeSet {
             for (var entry : parts.entrySet()) {
                 Part part = entry.getValue();
                 if (changed.contains(part.series())) {
-                    write(entry.getKey(), part, source, part.revision(), UnaryOperator.identity());
+                    write(entry.getKey(), part, source, part.revision(), edits.apply(entry.getKey(), part));
                 }
             }
         }
@@ -155,7 +170,7 @@ final class ChangeSet {
         // If appointments share a UID, a change cannot be told from a deletion, so none of them is cancelled.
         Set<String> remaining =
                 present.stream().map(key -> key.split("\\+", 2)[0]).collect(Collectors.toSet());
-        Map<String, Map<Long, String>> byOriginal = new HashMap<>();
+        var originals = new Originals(target);
         for (String key : vanished) {
             PartCursor stored = known.get(key);
             if (stored == null || stored.position() < 0 || !stored.isListed()) {
@@ -166,55 +181,27 @@ final class ChangeSet {
                 marked.put(key, stored.withdraw());
             } else {
                 marked.put(key, stored.withListed(false));
-                byOriginal
-                        .computeIfAbsent(stored.original(), _ -> new HashMap<>())
-                        .put(stored.position(), key);
+                originals.add(key, stored);
             }
         }
         if (!name.isEmpty()) {
             startFile("");
         }
-        Path copy = target.createFile();
-        for (var entry : byOriginal.entrySet()) {
-            Optional<InputStream> original = target.openOriginal(entry.getKey());
-            lacksOriginal |= original.isEmpty();
-            if (original.isPresent()) {
-                try (InputStream in = original.get();
-                        OutputStream out = Files.newOutputStream(copy)) {
-                    in.transferTo(out);
-                }
-                writeCancelled(copy, entry.getValue(), deleted);
-            }
-        }
-    }
-
-    private void writeCancelled(Path original, Map<Long, String> keys, Set<String> deleted) throws IOException {
-        List<Part> parts = PartReader.read(original, keys::containsKey);
         Set<String> series = new HashSet<>();
-        parts.sort(Comparator.comparing(Part::occurrence));
-        try (var source = new RandomAccessFile(original.toFile(), "r")) {
-            for (Part part : parts) {
-                String key = Objects.requireNonNull(keys.get(part.range().from()));
-                Optional<UnaryOperator<String>> edit = findEdit(part, source, deleted.contains(key));
-                // A changed occurrence would disappear if the new version of its series came without it.
-                boolean followsSeries = !part.occurrence().isEmpty() && series.contains(part.series());
-                if (edit.isPresent() || followsSeries) {
-                    String content = Objects.requireNonNull(known.get(key))
-                            .withdraw()
-                            .revision()
-                            .content();
-                    write(
-                            key,
-                            part,
-                            source,
-                            part.revision().withContent(content),
-                            edit.orElse(UnaryOperator.identity()));
-                    if (part.occurrence().isEmpty()) {
-                        series.add(part.series());
-                    }
-                }
+        lacksOriginal = !originals.read((key, part, source) -> {
+            PartCursor stored = Objects.requireNonNull(known.get(key));
+            String place = part.series() + stored.original();
+            Optional<UnaryOperator<String>> edit = findEdit(part, source, deleted.contains(key));
+            if (edit.isPresent() && part.occurrence().isEmpty()) {
+                series.add(place);
             }
-        }
+            // A changed occurrence would disappear if the new version of its series came without it.
+            if (edit.isPresent() || (!part.occurrence().isEmpty() && series.contains(place))) {
+                Revision withdrawn =
+                        part.revision().withContent(stored.withdraw().revision().content());
+                write(key, part, source, withdrawn, edit.orElse(UnaryOperator.identity()));
+            }
+        });
     }
 
     private Optional<UnaryOperator<String>> findEdit(Part part, RandomAccessFile source, boolean isDeleted)
@@ -228,6 +215,7 @@ final class ChangeSet {
     /** Imports the news, if there are any, and then saves its cursors together with the given ones. */
     void commit(Map<String, String> cursors) throws IOException {
         known.clear();
+        cursors.putAll(uids.listChanges());
         marked.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format()));
         List<NamedFile> files = new ArrayList<>();
         for (PartWriter file : written.keySet()) {

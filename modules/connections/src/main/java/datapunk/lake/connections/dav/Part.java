@@ -14,7 +14,7 @@ import java.util.List;
  * @param occurrence its RECURRENCE-ID; empty if it has none
  * @param header where its calendar has its properties and time zones; empty for a card
  */
-record Part(String series, String occurrence, Revision revision, Range range, List<Range> header) {
+record Part(String series, String occurrence, Revision revision, Range range, List<Range> header, Uid uid) {
     private static final int MAX_COUNT = 50_000;
 
     /** Bytes of a file. */
@@ -29,6 +29,14 @@ record Part(String series, String occurrence, Revision revision, Range range, Li
         }
     }
 
+    /**
+     * Where a part has its UID.
+     *
+     * @param line counted from the start of the part; empty, and after the first line, if it has none
+     * @param secret a second hash of the part's content, which no cursor may hold
+     */
+    record Uid(Range line, long secret) {}
+
     static String hash(String text) {
         return new Sha256().add(text).hex().substring(0, 16);
     }
@@ -42,6 +50,17 @@ record Part(String series, String occurrence, Revision revision, Range range, Li
 
     boolean isCard() {
         return header.isEmpty();
+    }
+
+    /** Returns the line of the UID in this part's text. */
+    String readUid(String text) {
+        return text.substring((int) uid.line().from(), (int) uid.line().to());
+    }
+
+    String replaceUid(String text, String line) {
+        return text.substring(0, (int) uid.line().from())
+                + line
+                + text.substring((int) uid.line().to());
     }
 
     String readHeader(RandomAccessFile file) throws IOException {

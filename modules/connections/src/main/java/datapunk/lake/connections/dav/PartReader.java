@@ -135,19 +135,28 @@ final class PartReader {
         Map<String, String> values = new HashMap<>();
         long sum = 0;
         long identity = 0;
+        long secret = 0;
+        Range uidLine = null;
         int depth = 0;
         do {
             depth += line.name().equals("BEGIN") ? 1 : line.name().equals("END") ? -1 : 0;
+            long lineStart = line.position() - from;
+            boolean isUid = depth == 1 && line.name().equals("UID") && !values.containsKey("UID");
             if (depth == 1 && KEPT.contains(line.name())) {
                 values.putIfAbsent(line.name(), line.text());
                 values.putIfAbsent(line.name() + ";TZID", line.parameter("TZID"));
             }
             if (!VOLATILE.contains(line.name())) {
-                long hash = Hash64.of(line.group() + line.name() + new TreeMap<>(line.parameters()) + line.value());
+                String said = line.group() + line.name() + new TreeMap<>(line.parameters()) + line.value();
+                long hash = Hash64.of(said);
                 sum += hash;
+                secret += Hash64.of("secret " + said);
                 identity += header.isEmpty() || (depth == 1 && IDENTIFYING.contains(line.name())) ? hash : 0;
             }
             advance();
+            if (isUid || uidLine == null) {
+                uidLine = new Range(isUid ? lineStart : line.position() - from, line.position() - from);
+            }
         } while (depth > 0
                 && (header.isEmpty()
                         || !(ITEMS.contains(readMark("BEGIN"))
@@ -156,19 +165,25 @@ final class PartReader {
             throw new BadResponseException("An appointment or contact is larger than 10 MB.");
         }
         if (isWanted.test(from)) {
-            String content = Long.toHexString(sum);
             String uid = values.getOrDefault("UID", "");
             String occurrence = values.getOrDefault("RECURRENCE-ID", "");
-            String sequence = values.getOrDefault("SEQUENCE", "");
-            int start = Objects.hash(values.getOrDefault("DTSTART", values.get("DUE")), values.get("DTSTART;TZID"));
-            long modified = Revision.parseTime(values.getOrDefault(header.isEmpty() ? "REV" : "LAST-MODIFIED", ""));
-            var revision = new Revision(
-                    content, start, sequence.matches("\\d{1,18}") ? Long.parseLong(sequence) : 0, modified);
-            String series = Part.hash(uid.isEmpty() ? Long.toString(identity) : uid);
-            var range = new Range(from, line.position());
-            parts.add(new Part(series, occurrence.isEmpty() ? "" : Part.hash(occurrence), revision, range, header));
+            parts.add(new Part(
+                    Part.hash(uid.isEmpty() ? Long.toString(identity) : uid),
+                    occurrence.isEmpty() ? "" : Part.hash(occurrence),
+                    toRevision(sum, values, header.isEmpty()),
+                    new Range(from, line.position()),
+                    header,
+                    new Part.Uid(uidLine, secret)));
             Part.checkCount(parts.size());
         }
+    }
+
+    private static Revision toRevision(long sum, Map<String, String> values, boolean isCard) {
+        String sequence = values.getOrDefault("SEQUENCE", "");
+        int start = Objects.hash(values.getOrDefault("DTSTART", values.get("DUE")), values.get("DTSTART;TZID"));
+        long modified = Revision.parseTime(values.getOrDefault(isCard ? "REV" : "LAST-MODIFIED", ""));
+        return new Revision(
+                Long.toHexString(sum), start, sequence.matches("\\d{1,18}") ? Long.parseLong(sequence) : 0, modified);
     }
 
     /** Returns the component that the line begins or ends, without any comment that a web server has appended. */
