@@ -37,6 +37,9 @@ final class DavSync {
     /** The parts of the resources that are absent, although the server has not said that they were deleted. */
     private final Set<String> unlisted = new HashSet<>();
 
+    /** The keys of the resources that the server lists, but answers 404 for. */
+    private final Set<String> notFound = new HashSet<>();
+
     private final List<String> problems = new ArrayList<>();
 
     DavSync(DavClient client, SyncTarget target) throws IOException {
@@ -72,6 +75,10 @@ final class DavSync {
         return "resource:" + Part.hash(collection.id()) + ":";
     }
 
+    private static String toKey(DavCollection collection, Resource resource) {
+        return toPrefix(collection) + Part.hash(URI.create(resource.url()).getPath());
+    }
+
     private static List<String> listParts(String cursor) {
         return Stream.of(cursor.split(" ", -1)).skip(1).toList();
     }
@@ -83,16 +90,6 @@ final class DavSync {
         String token = target.readCursors(tokenKey).getOrDefault(tokenKey, "");
         Listing listing = client.list(collection.url(), token.startsWith(epoch) ? token.substring(epoch.length()) : "");
         Map<String, Resource> present = listing.present();
-        known.forEach((key, value) -> {
-            String id = key.substring(prefix.length());
-            if (!present.containsKey(id) && listing.deleted().contains(id)) {
-                cursors.put(key, "");
-            } else if (!present.containsKey(id) && listing.isComplete()) {
-                // A GET would prove nothing, because Open-Xchange can answer 404 for what has only left its period.
-                cursors.put(key, "");
-                unlisted.addAll(listParts(value));
-            }
-        });
         List<Resource> wanted = new ArrayList<>();
         present.forEach((id, resource) -> {
             if (resource.tag().isEmpty() || !known.getOrDefault(prefix + id, "").startsWith(epoch + resource.tag())) {
@@ -105,10 +102,28 @@ final class DavSync {
             target.reportProgress(collection.name(), done, wanted.size());
             fetch(collection, wanted.subList(done, Math.min(wanted.size(), done + BATCH_SIZE)));
         }
+        forgetAbsent(prefix, known, listing);
         // With the old token, the next sync tries the failed resources again and skips the others by their ETags.
         if (problems.size() == earlierProblems) {
             cursors.put(tokenKey, epoch + listing.token());
         }
+    }
+
+    /**
+     * Only a reported deletion is certain. A GET would prove nothing, because Open-Xchange can answer 404 for what has
+     * only left its period.
+     */
+    private void forgetAbsent(String prefix, Map<String, String> known, Listing listing) {
+        known.forEach((key, value) -> {
+            String id = key.substring(prefix.length());
+            boolean isListed = listing.present().containsKey(id);
+            if (!isListed && listing.deleted().contains(id)) {
+                cursors.put(key, "");
+            } else if (isListed ? notFound.contains(key) : listing.isComplete()) {
+                cursors.put(key, "");
+                unlisted.addAll(listParts(value));
+            }
+        });
     }
 
     private void fetch(DavCollection collection, List<Resource> batch) throws IOException {
@@ -117,7 +132,11 @@ final class DavSync {
                 client.http().download(URI.create(resource.url()), download);
                 addDownload(collection, resource);
             } catch (BadResponseException e) {
-                problems.add("An entry of \"" + collection.name() + "\" could not be read. " + e.getMessage());
+                if (e.status() == 404) {
+                    notFound.add(toKey(collection, resource)); // iCloud lists entries that it does not have.
+                } else {
+                    problems.add("An entry of \"" + collection.name() + "\" could not be read. " + e.getMessage());
+                }
             }
         }
     }
@@ -146,7 +165,6 @@ final class DavSync {
     private void addDownload(DavCollection collection, Resource resource) throws IOException {
         Set<String> keys = changes.addResource(download);
         after.addAll(keys);
-        String id = Part.hash(URI.create(resource.url()).getPath());
-        cursors.put(toPrefix(collection) + id, epoch + resource.tag() + " " + String.join(" ", keys));
+        cursors.put(toKey(collection, resource), epoch + resource.tag() + " " + String.join(" ", keys));
     }
 }

@@ -96,6 +96,22 @@ class DavSourceIT {
         assertEquals("Dentist cancelled", sync());
     }
 
+    /** The multiget of iCloud answers 404 for some entries that it lists (AvengeMedia/dankcalendar, issue 108). */
+    @Test
+    void aListedEntryThatIsNotFoundIsAbsent() throws IOException {
+        put("Dentist", PAST);
+        put("Party", FUTURE);
+        put("Ghost", FUTURE);
+        server.refusals.put("/home/Ghost.ics", 404);
+        assertEquals("Dentist, Party", sync());
+        assertEquals(List.of("0:3"), List.copyOf(lake.readCursors("token:").values()));
+
+        put("Dentist", PAST + 1);
+        put("Party", FUTURE + 1);
+        server.files.keySet().forEach(path -> server.refusals.put(path, 404));
+        assertEquals("Party cancelled", sync());
+    }
+
     @Test
     void aPastAppointmentThatMovesToAnotherCalendarIsNotCancelled() throws IOException {
         put("Dentist", PAST);
