@@ -1,6 +1,7 @@
 package datapunk.lake.acceptance.connections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.acceptance.support.ConnectionClient;
@@ -368,7 +369,7 @@ class DavSyncIT {
     }
 
     @Test
-    void aChangedCardWithoutARevisionShowsAndADeletedOneStays() throws IOException {
+    void aChangedCardShowsADeletedOneStaysAndAGroupIsLeftOut() throws IOException {
         putCard("book", "Ada Byron", "030 111111");
         importExport("book");
         assertEquals("synced", connect("carddav", radicale.url()));
@@ -380,5 +381,15 @@ class DavSyncIT {
         delete("book/" + user + ".vcf");
         assertSync("synced", 0, "");
         assertContact("Ada Byron", "030 111111");
+
+        radicale.send(
+                "PUT",
+                user + "/book/choir.vcf",
+                "BEGIN:VCARD\nVERSION:3.0\nUID:choir\nFN:Choir\nN:;;;;\nX-ADDRESSBOOKSERVER-KIND:group\nEND:VCARD\n");
+        assertSync("synced", 1, "");
+        assertContact("Ada Byron", "030 111111");
+        String report =
+                client.get("imports/" + readLatestImport().getString("id")).encode();
+        assertTrue(report.contains("contact groups were left out"), report);
     }
 }

@@ -2,13 +2,12 @@ package datapunk.lake.connections.dav;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.connections.source.RemoteAccount;
-import datapunk.lake.connections.source.RemoteSource;
 import datapunk.lake.model.ItemRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,12 +49,8 @@ class DavSourceIT {
 
     /** Syncs the calendars, and returns the titles of what that has imported. */
     private String sync() throws IOException {
-        return sync(DavSource.CALDAV, server.describe("/"));
-    }
-
-    private String sync(RemoteSource source, RemoteAccount account) throws IOException {
         int before = lake.imported.size();
-        source.sync(account, lake);
+        DavSource.CALDAV.sync(server.describe("/"), lake);
         List<String> titles = new ArrayList<>();
         for (String file : lake.imported.subList(before, lake.imported.size())) {
             for (ItemRecord item : PartReader.readItems(file)) {
@@ -110,6 +105,29 @@ class DavSourceIT {
         put("Party", FUTURE + 1);
         server.files.keySet().forEach(path -> server.refusals.put(path, 404));
         assertEquals("Party cancelled", sync());
+    }
+
+    /** Nextcloud adds these two books to every account (nextcloud/server, {@code SystemAddressbook.URI_SHARED}). */
+    @Test
+    void generatedAddressBooksAreSyncedOnlyIfChosen() throws IOException {
+        String system = "/z-server-generated--system/";
+        String recent = "/z-app-generated--contactsinteraction--recent/";
+        Map.of("/contacts/", "Friend", system, "Stranger", recent, "Recipient")
+                .forEach((book, name) -> server.put(book + "a.vcf", "BEGIN:VCARD\nFN:" + name + "\nEND:VCARD\n"));
+        assertEquals(
+                List.of("/contacts/ true", recent + " false", system + " false"),
+                DavSource.CARDDAV.listFolders(server.describe("/")).stream()
+                        .map(book -> book.id() + " " + book.byDefault())
+                        .toList());
+        DavSource.CARDDAV.sync(server.describe("/"), lake);
+        DavSource.CARDDAV.sync(server.describe("/", system), lake);
+        DavSource.CARDDAV.sync(server.describe(recent), lake);
+        assertEquals(
+                List.of("FN:Friend", "FN:Stranger", "FN:Recipient"),
+                lake.imported.stream()
+                        .flatMap(String::lines)
+                        .filter(line -> line.startsWith("FN:"))
+                        .toList());
     }
 
     @Test

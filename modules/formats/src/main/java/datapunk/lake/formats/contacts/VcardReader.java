@@ -42,10 +42,16 @@ public final class VcardReader implements FormatReader {
         return false;
     }
 
-    /** Version 3 marks a UID that the file gives to different names. */
+    /** Version 3 marks a UID that the file gives to different names, and version 4 leaves out groups. */
     @Override
     public int version() {
-        return 3;
+        return 4;
+    }
+
+    /** Earlier versions took groups for people. */
+    @Override
+    public int oldestCorrectVersion() {
+        return 4;
     }
 
     @Override
@@ -122,8 +128,17 @@ public final class VcardReader implements FormatReader {
         }
         if (card.properties().isEmpty()) {
             sink.reject("contact-empty", "", card.position(), card.fragment());
+        } else if (isGroup(card)) {
+            sink.count("groups_left_out");
+            sink.assumed("Cards of contact groups were left out, because they are not people.");
         } else {
             sink.record(people.item(card));
         }
+    }
+
+    /** Apple has its own property for this, because vCard 3.0 has no KIND. */
+    private static boolean isGroup(Component card) {
+        return card.all("KIND", "X-ADDRESSBOOKSERVER-KIND").stream()
+                .anyMatch(kind -> kind.text().equalsIgnoreCase("group"));
     }
 }

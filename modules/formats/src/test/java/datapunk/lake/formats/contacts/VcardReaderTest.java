@@ -53,6 +53,32 @@ final class VcardReaderTest {
         assertEquals(1, sink.counted("email"));
     }
 
+    /** KIND is part of vCard 4.0. Apple's groups are cards with the other property (nextcloud/contacts, issue 213). */
+    @Test
+    void groupsAreReportedButAreNotPeople() {
+        CollectingSink sink = read("""
+        BEGIN:VCARD
+        FN:Choir
+        X-ADDRESSBOOKSERVER-KIND:group
+        X-ADDRESSBOOKSERVER-MEMBER:urn:uuid:1
+        END:VCARD
+        BEGIN:VCARD
+        FN:Neighbours
+        kind:GROUP
+        END:VCARD
+        BEGIN:VCARD
+        FN:Lakeside School
+        KIND:org
+        END:VCARD
+        """);
+        assertEquals(
+                "Lakeside School", sink.only(ObservationKind.CONTACT).texts().title());
+        assertEquals(3, sink.counted("cards"));
+        assertEquals(2, sink.counted("groups_left_out"));
+        assertEquals(List.of("Cards of contact groups were left out, because they are not people."), sink.assumptions);
+        assertEquals(List.of(), sink.partial);
+    }
+
     @Test
     void oldCardsAreInAnyEncoding() {
         for (String name : List.of(
