@@ -275,8 +275,15 @@ class DavSyncIT {
         };
         assertEquals("server-failed", connect("caldav", webUrl()));
         assertEquals("01 First, 02 Second", describe(year));
+        assertEquals("2 of 3", describeCount());
         responder = radicale::send;
         assertSync("synced", 1, "01 First, 02 Second, 03 Damaged");
+        assertEquals("3 of 3", describeCount());
+    }
+
+    private String describeCount() {
+        JsonObject count = client.find(id).orElseThrow().getJsonArray("counts").getJsonObject(0);
+        return count.getLong("fetched") + " of " + count.getLong("total");
     }
 
     private void publish(String text) {

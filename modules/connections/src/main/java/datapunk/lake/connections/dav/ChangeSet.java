@@ -1,5 +1,6 @@
 package datapunk.lake.connections.dav;
 
+import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
 import datapunk.lake.connections.source.SyncTarget.NamedFile;
@@ -65,8 +66,8 @@ final class ChangeSet {
         return parts.keySet();
     }
 
-    /** Adds the news in a whole calendar. */
-    void addFeed(Path file) throws IOException {
+    /** Adds the news in a whole calendar, and returns the number of its parts. */
+    int addFeed(Path file) throws IOException {
         Map<String, Part> parts = readParts(file);
         // Some feeds invent UIDs for every request, so a new part takes the key of a vanished one with its content.
         Map<String, Deque<String>> vanished = new HashMap<>();
@@ -96,6 +97,7 @@ final class ChangeSet {
         uids.restore(matched, renamed);
         writeChanged(file, matched, (key, part) -> text -> uids.applyUid(key, part, text));
         cancel(vanished.values().stream().flatMap(Deque::stream).toList(), Set.of(), matched.keySet());
+        return parts.size();
     }
 
     private Map<String, Part> readParts(Path file) throws IOException {
@@ -212,8 +214,8 @@ final class ChangeSet {
                 .flatMap(item -> isDeleted ? Optional.of(Cancellation.WHOLE) : new Cancellation(item, now).findEdit());
     }
 
-    /** Imports the news, if there are any, and then saves its cursors together with the given ones. */
-    void commit(Map<String, String> cursors) throws IOException {
+    /** Imports the news, if there are any, saves their cursors with the given ones, and then reports the counts. */
+    void commit(Map<String, String> cursors, List<FolderCount> counts) throws IOException {
         known.clear();
         cursors.putAll(uids.listChanges());
         marked.forEach((key, stored) -> cursors.put(PREFIX + key, stored.format()));
@@ -230,6 +232,7 @@ final class ChangeSet {
             }
         }
         target.saveCursors(cursors);
+        target.reportCounts(counts);
         if (lacksOriginal) {
             throw SyncFailure.SYNC_NOT_STORED.because(
                     "An appointment is gone from the server, but was not marked as cancelled, because the file of an earlier sync has been deleted. Everything else was synced.");

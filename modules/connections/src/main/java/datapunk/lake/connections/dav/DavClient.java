@@ -29,8 +29,13 @@ record DavClient(HttpSession http, DavSource protocol) {
     /** A file in a collection, with the hash of its ETag, which is empty if it has none. */
     record Resource(String url, String tag) {}
 
-    /** The changes in a collection by the hashes of their paths, or all of its resources if it is complete. */
-    record Listing(Map<String, Resource> present, Set<String> deleted, boolean isComplete, String token) {}
+    /**
+     * The resources of a collection by the hashes of their paths.
+     *
+     * @param deleted those that the server has reported as deleted
+     * @param isFresh whether no earlier token was accepted, so that deletions may have gone unreported
+     */
+    record Listing(Map<String, Resource> present, Set<String> deleted, boolean isFresh, String token) {}
 
     /** Finds the collections from the address of a server, a user or one collection (RFC 6764). */
     List<DavCollection> discover(URI address) throws IOException {
@@ -90,17 +95,36 @@ record DavClient(HttpSession http, DavSource protocol) {
         return response;
     }
 
-    /** Lists the changes since a token. Servers refuse an expired token or an unknown report in many ways. */
+    /**
+     * Lists all resources, and the deletions since a token. The changes alone could not prove that the lake has
+     * everything. They are asked for first, so that the new token covers whatever happens between the two requests.
+     */
     Listing list(URI collection, String token) throws IOException {
+        Listing listing = findChanges(collection, token);
+        try {
+            var all = new Listing(new HashMap<>(), new HashSet<>(), true, "");
+            find(collection, 1, "<getetag/><resourcetype/>", response -> addResource(response, all));
+            listing.present().putAll(all.present());
+        } catch (BadResponseException e) {
+            // A server may refuse a long listing, and yet send it in pages as the changes since the beginning.
+            if (!listing.isFresh()) {
+                listing.present().putAll(listChanges(collection, "").present());
+            } else if (listing.token().isEmpty()) {
+                throw e;
+            }
+        }
+        Part.checkCount(listing.present().size());
+        return listing;
+    }
+
+    /** Servers refuse an expired token or an unknown report in many ways. Without the report, the result is empty. */
+    private Listing findChanges(URI collection, String token) throws IOException {
         try {
             return listChanges(collection, token);
         } catch (BadResponseException _) {
-            if (!token.isEmpty()) {
-                return list(collection, "");
-            }
-            var listing = new Listing(new HashMap<>(), new HashSet<>(), true, "");
-            find(collection, 1, "<getetag/><resourcetype/>", response -> addResource(response, listing));
-            return listing;
+            return token.isEmpty()
+                    ? new Listing(new HashMap<>(), new HashSet<>(), true, "")
+                    : findChanges(collection, "");
         }
     }
 
@@ -123,7 +147,7 @@ record DavClient(HttpSession http, DavSource protocol) {
             }
             token = next;
         }
-        return new Listing(listing.present(), listing.deleted(), listing.isComplete(), token);
+        return new Listing(listing.present(), listing.deleted(), listing.isFresh(), token);
     }
 
     private static void addResource(DavResponse response, Listing listing) throws IOException {

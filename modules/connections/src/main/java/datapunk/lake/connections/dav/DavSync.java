@@ -1,5 +1,8 @@
 package datapunk.lake.connections.dav;
 
+import datapunk.lake.bus.connections.FolderCount;
+import datapunk.lake.bus.connections.FolderCount.LeftOut;
+import datapunk.lake.bus.connections.FolderCount.Reason;
 import datapunk.lake.connections.dav.DavClient.DavCollection;
 import datapunk.lake.connections.dav.DavClient.Listing;
 import datapunk.lake.connections.dav.DavClient.Resource;
@@ -40,6 +43,7 @@ final class DavSync {
     /** The keys of the resources that the server lists, but answers 404 for. */
     private final Set<String> notFound = new HashSet<>();
 
+    private final List<FolderCount> counts = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     DavSync(DavClient client, SyncTarget target) throws IOException {
@@ -64,7 +68,7 @@ final class DavSync {
         Set<String> deleted = new HashSet<>(before);
         deleted.removeAll(unlisted);
         changes.cancel(before, deleted, after);
-        changes.commit(cursors);
+        changes.commit(cursors, counts);
         if (!problems.isEmpty()) {
             String more = problems.size() == 1 ? "" : " There were " + problems.size() + " problems in all.";
             throw SyncFailure.SERVER_FAILED.because(problems.getFirst() + more + " Everything else was synced.");
@@ -92,7 +96,9 @@ final class DavSync {
         Map<String, Resource> present = listing.present();
         List<Resource> wanted = new ArrayList<>();
         present.forEach((id, resource) -> {
-            if (resource.tag().isEmpty() || !known.getOrDefault(prefix + id, "").startsWith(epoch + resource.tag())) {
+            if (resource.tag().isEmpty()
+                    || listing.deleted().contains(id)
+                    || !known.getOrDefault(prefix + id, "").startsWith(epoch + resource.tag())) {
                 wanted.add(resource);
             }
         });
@@ -103,6 +109,7 @@ final class DavSync {
             fetch(collection, wanted.subList(done, Math.min(wanted.size(), done + BATCH_SIZE)));
         }
         forgetAbsent(prefix, known, listing);
+        counts.add(count(collection, present.size(), wanted));
         // With the old token, the next sync tries the failed resources again and skips the others by their ETags.
         if (problems.size() == earlierProblems) {
             cursors.put(tokenKey, epoch + listing.token());
@@ -116,14 +123,25 @@ final class DavSync {
     private void forgetAbsent(String prefix, Map<String, String> known, Listing listing) {
         known.forEach((key, value) -> {
             String id = key.substring(prefix.length());
-            boolean isListed = listing.present().containsKey(id);
-            if (!isListed && listing.deleted().contains(id)) {
+            boolean isAbsent = !listing.present().containsKey(id) || notFound.contains(key);
+            if (isAbsent && listing.deleted().contains(id)) {
                 cursors.put(key, "");
-            } else if (isListed ? notFound.contains(key) : listing.isComplete()) {
+            } else if (isAbsent && (listing.isFresh() || notFound.contains(key))) {
                 cursors.put(key, "");
                 unlisted.addAll(listParts(value));
             }
         });
+    }
+
+    /** The lake already had the resources that were not wanted. Each that is still missing has added a problem. */
+    private FolderCount count(DavCollection collection, int total, List<Resource> wanted) {
+        List<String> lacking = wanted.stream()
+                .map(resource -> toKey(collection, resource))
+                .filter(key -> cursors.getOrDefault(key, "").isEmpty())
+                .toList();
+        var absent = new LeftOut(
+                Reason.NOT_FOUND, lacking.stream().filter(notFound::contains).count());
+        return FolderCount.of(collection.name(), total, total - lacking.size(), List.of(absent));
     }
 
     private void fetch(DavCollection collection, List<Resource> batch) throws IOException {

@@ -1,6 +1,7 @@
 package datapunk.lake.connections.dav;
 
 import datapunk.lake.bus.connections.ConnectionsApi.Folder;
+import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.source.RemoteAccount;
 import datapunk.lake.connections.source.RemoteSource;
 import datapunk.lake.connections.source.SyncTarget;
@@ -30,8 +31,10 @@ public final class IcsSource implements RemoteSource {
             Path download = target.createFile();
             http.download(account.url(), download);
             var changes = new ChangeSet(target);
-            changes.addFeed(download);
-            changes.commit(new HashMap<>());
+            // An incomplete file is refused as a whole, so a feed has no gaps.
+            int total = changes.addFeed(download);
+            changes.commit(
+                    new HashMap<>(), List.of(FolderCount.of(account.settings().name(), total, total, List.of())));
         } catch (BadResponseException e) {
             throw e.toFailure();
         }

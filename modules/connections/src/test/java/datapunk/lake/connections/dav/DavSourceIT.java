@@ -1,7 +1,12 @@
 package datapunk.lake.connections.dav;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.connections.FolderCount;
+import datapunk.lake.bus.connections.FolderCount.LeftOut;
+import datapunk.lake.bus.connections.FolderCount.Reason;
 import datapunk.lake.model.ItemRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -100,6 +105,10 @@ class DavSourceIT {
         server.refusals.put("/home/Ghost.ics", 404);
         assertEquals("Dentist, Party", sync());
         assertEquals(List.of("0:3"), List.copyOf(lake.readCursors("token:").values()));
+        assertEquals("", sync());
+        assertEquals(List.of(FolderCount.of("home", 3, 2, List.of(new LeftOut(Reason.NOT_FOUND, 1)))), lake.counts);
+        server.refusals.clear();
+        assertEquals("Ghost", sync());
 
         put("Dentist", PAST + 1);
         put("Party", FUTURE + 1);
@@ -128,6 +137,55 @@ class DavSourceIT {
                         .flatMap(String::lines)
                         .filter(line -> line.startsWith("FN:"))
                         .toList());
+    }
+
+    private void assertCounts(int total, int fetched) {
+        assertEquals(List.of(FolderCount.of("home", total, fetched, List.of())), lake.counts);
+    }
+
+    /** The second server refuses to list its files, and so is counted by its changes since the beginning. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "<getetag/><resourcetype/>"})
+    void anEntryThatNoChangeAnnouncedIsFetchedAndAGapFails(String refused) throws IOException {
+        server.refusedQueries.add(refused);
+        put("Dentist", PAST);
+        assertEquals("Dentist", sync());
+        assertCounts(1, 1);
+        server.files.put("/home/Quiet.ics", toCalendar("Quiet", PAST));
+        server.files.put("/home/Broken.ics", toCalendar("Broken", PAST));
+        server.refusals.put("/home/Broken.ics", 500);
+        assertEquals(
+                "server-failed",
+                assertThrows(FaultException.class, this::sync).fault().code());
+        assertCounts(3, 2);
+        server.refusals.clear();
+        assertEquals("Broken", sync());
+        assertCounts(3, 3);
+    }
+
+    @Test
+    void whatAServerNoLongerListsIsNeitherCountedNorCancelledWhileTheTokenHolds() throws IOException {
+        put("Dentist", PAST);
+        put("Party", FUTURE);
+        sync();
+        server.files.remove("/home/Party.ics");
+        assertEquals("", sync());
+        assertCounts(1, 1);
+    }
+
+    /** These are the cursors that release 16f13d96 saves for this appointment. */
+    @Test
+    void theCursorsOfAnEarlierReleaseAreCountedWithoutAnImport() throws IOException {
+        put("Dentist", PAST);
+        lake.cursors.put("token:3b122b9d4638c4dd", "0:1");
+        lake.cursors.put("resource:3b122b9d4638c4dd:d233c2d58435a7bc", "0:3bebba7c67919752 7de3e38e73038666/");
+        lake.cursors.put("part:7de3e38e73038666/", "0 4cce1f15f2f4e79a -1714009892 0 0 35 original1");
+        server.refusals.put("/home/Dentist.ics", 500);
+        assertEquals("", sync());
+        assertCounts(1, 1);
+        server.refusals.clear();
+        server.put("/home/Dentist.ics", toCalendar("Dentist", PAST) + "\n");
+        assertEquals("", sync());
     }
 
     @Test

@@ -3,6 +3,7 @@ package datapunk.lake.connections.dav;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.model.ItemRecord;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -64,13 +65,23 @@ class IcsSourceIT {
     }
 
     @Test
+    void aSyncWithoutNewsCountsTheWholeFeed() throws IOException {
+        sync(BINS, CHOIR);
+        lake.counts.clear();
+        assertEquals("", sync(BINS, CHOIR));
+        assertEquals(List.of(FolderCount.of("Test", 2, 2, List.of())), lake.counts);
+    }
+
+    /** The cursor is the one that release 16f13d96 saves for this appointment. */
+    @Test
     void cursorsWithoutUidsGetThemFromTheKeptFiles() throws IOException {
-        sync(BINS);
-        lake.cursors.keySet().removeIf(key -> !key.startsWith("part:"));
+        lake.cursors.put("part:3cf560c17001b803/", "0 48aab8eb78f73a05 -6142150 0 0 17 old");
+        String kept = "BEGIN:VCALENDAR BEGIN:VEVENT " + BINS.replace('#', '0') + " END:VEVENT END:VCALENDAR ";
+        lake.originals.put("old", kept.replace(" ", "\r\n"));
         assertEquals("", sync(BINS));
         lake.originals.clear();
         lake.startEpoch();
-        assertEquals("bins1", sync(BINS));
+        assertEquals("bins0", sync(BINS));
     }
 
     @Test
