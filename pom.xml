@@ -77,6 +77,7 @@
     <libphonenumber.version>9.0.46</libphonenumber.version>
     <angus.version>2.0.5</angus.version>
     <httpclient.version>5.7</httpclient.version>
+    <roaringbitmap.version>1.3.0</roaringbitmap.version>
     <mime4j.version>0.8.15</mime4j.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <brotli.version>0.1.2</brotli.version>
@@ -295,6 +296,11 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.roaringbitmap</groupId>
+        <artifactId>RoaringBitmap</artifactId>
+        <version>${roaringbitmap.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.client5</groupId>

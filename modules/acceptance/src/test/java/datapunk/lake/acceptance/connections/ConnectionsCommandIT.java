@@ -41,6 +41,7 @@ class ConnectionsCommandIT {
             assertSays(program, 0, "connections resume job", "Job");
             assertSays(program, 0, "connections change job --folder= --json", "\"folders\":[]");
             assertSays(program, 0, "connections sync job", "2 imports, last synced");
+            assertSays(program, 0, "connections list --folders", "    Other: 1 of 1 fetched");
             assertSays(program, 2, "connections add ics --address " + lake.url(), "is a secret");
             assertSays(program, 2, "connections add ics " + lake.url(), "secrets at the prompt");
             assertSays(program, 2, "connections add imap --preset unknown", "gmail");
@@ -76,6 +77,7 @@ class ConnectionsCommandIT {
         String said = Files.readString(output);
         assertEquals(0, add.exitValue(), said);
         assertTrue(said.contains("1 import, last synced"), said);
+        assertTrue(said.contains("1 of 1 fetched"), said);
         assertFalse(said.contains(Dovecot.PASSWORD));
     }
 

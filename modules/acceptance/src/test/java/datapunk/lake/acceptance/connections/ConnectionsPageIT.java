@@ -47,6 +47,8 @@ class ConnectionsPageIT extends BrowserTestCase {
             password.press("Enter");
             Locator row = session.byTestId("connection");
             assertThat(row).hasAttribute("data-state", "synced");
+            session.awaitText("1 of 1 fetched").click();
+            assertThat(row.getByText("INBOX: 1 of 1 fetched")).isVisible();
             assertEquals("{INBOX}", lake.database().queryText("select folders::text from connection"));
 
             lake.database().execute("update connection set key_id = 'lost'");

@@ -93,6 +93,7 @@ class ImapSyncIT {
         assertEquals("2500", lake.database().queryText(count));
         assertEquals("synced", client.sync(id, false));
         assertEquals(1, box.listImports(id).size(), "A sync without news adds nothing");
+        assertEquals("INBOX 2500 of 2500", client.showCounts(id));
         assertEquals(
                 "INBOX messages=2500 recent=2500 unseen=2500",
                 server.administer("mailbox", "status", "-u", box.user(), "messages recent unseen", "INBOX"));
@@ -167,6 +168,7 @@ class ImapSyncIT {
         String id = client.add(box.describe());
         assertEquals("server-failed", client.awaitResult(id));
         assertEquals("a c", box.listSubjects());
+        assertEquals("INBOX 2 of 3", client.showCounts(id));
         assertTrue(locked.toFile().setReadable(true, false));
         assertEquals("synced", client.sync(id, false));
         assertEquals("a b c", box.listSubjects());

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One account's requests about its connections. */
 public record ConnectionClient(String url, String token) {
@@ -71,6 +72,14 @@ public record ConnectionClient(String url, String token) {
         return status.getValue("problem") instanceof JsonObject problem
                 ? problem.getString("code")
                 : status.getString("state");
+    }
+
+    /** Returns how many records of each folder are fetched, as in "INBOX 2 of 3, Sent 1 of 1". */
+    public String showCounts(String id) {
+        return find(id).orElseThrow().getJsonArray("counts").stream()
+                .map(JsonObject.class::cast)
+                .map(one -> one.getString("folder") + " " + one.getLong("fetched") + " of " + one.getLong("total"))
+                .collect(Collectors.joining(", "));
     }
 
     /** Syncs, and returns the result. */

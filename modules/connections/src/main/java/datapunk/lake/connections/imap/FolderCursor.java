@@ -1,54 +1,97 @@
 package datapunk.lake.connections.imap;
 
-import java.util.Arrays;
-import java.util.Set;
-import java.util.TreeSet;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.RoaringBitmap;
 
-/** How far a folder has been read: all emails up to a UID, except those that the server did not deliver. */
+/**
+ * What has become of each UID of a folder. It names every email, because a server may reveal an old one later.
+ *
+ * <p>It is stored as the epoch and UIDVALIDITY, the word {@code uids}, and a bitmap in Base64 for each outcome. Release
+ * 16f13d96 stored {@code 0/11 2500 17} instead, which claims all UIDs up to 2,500 except 17. That claim is false if the
+ * server limited its searches, so it counts only once {@link #settleClaim} has accepted it.
+ */
 final class FolderCursor {
+    private static final String BITMAPS = "uids";
+
+    /** Why an email need not be asked for again. The order is that of the stored bitmaps. */
+    enum Outcome {
+        /** It has been fetched. */
+        FETCHED,
+        /** The server received it before the start date. */
+        OLDER
+    }
+
+    private final String stored;
     private final String validity;
-    private final Set<Long> unreadable = new TreeSet<>();
-    private long last;
+    private final Map<Outcome, RoaringBitmap> outcomes = new EnumMap<>(Outcome.class);
+    private @Nullable RoaringBitmap claimed;
 
     /** Continues a stored cursor, unless it belongs to another epoch or UIDVALIDITY. */
-    FolderCursor(String stored, int epoch, long uidValidity) {
+    FolderCursor(String stored, int epoch, long uidValidity) throws IOException {
+        this.stored = stored;
         validity = epoch + "/" + uidValidity;
         String[] words = stored.split(" ", -1);
-        if (words[0].equals(validity)) {
-            last = Long.parseLong(words[1]);
-            Stream.of(words).skip(2).map(Long::valueOf).forEach(unreadable::add);
+        if (!words[0].equals(validity)) {
+            return;
         }
-    }
-
-    long findFirstWanted() {
-        return unreadable.stream().findFirst().orElse(last + 1);
-    }
-
-    /** Returns those of these sorted UIDs that are still wanted, and forgets unreadable emails that are gone. */
-    long[] selectWanted(long[] existing) {
-        unreadable.removeIf(uid -> Arrays.binarySearch(existing, uid) < 0);
-        return LongStream.of(existing)
-                .filter(uid -> uid > last || unreadable.contains(uid))
-                .toArray();
-    }
-
-    void advance(long uid, boolean isRead) {
-        last = Math.max(last, uid);
-        if (isRead) {
-            unreadable.remove(uid);
+        if (words[1].equals(BITMAPS)) {
+            for (int i = 2; i < words.length; i++) {
+                get(Outcome.values()[i - 2])
+                        .deserialize(ByteBuffer.wrap(Base64.getDecoder().decode(words[i])));
+            }
         } else {
-            unreadable.add(uid);
+            claimed = RoaringBitmap.bitmapOfRange(1, Long.parseLong(words[1]) + 1);
+            Stream.of(words).skip(2).mapToInt(Integer::parseUnsignedInt).forEach(claimed::remove);
         }
     }
 
-    int countUnreadable() {
-        return unreadable.size();
+    private RoaringBitmap get(Outcome outcome) {
+        return outcomes.computeIfAbsent(outcome, _ -> new RoaringBitmap());
+    }
+
+    /** Replaces the claim of an earlier release. Older emails must have been marked before. */
+    void settleClaim(FolderListing listing) {
+        if (claimed != null && !listing.isLimited()) {
+            get(Outcome.FETCHED).or(RoaringBitmap.and(claimed, selectWanted(listing.uids())));
+        }
+        claimed = null;
+    }
+
+    /** Returns those of these UIDs that have no outcome yet. */
+    RoaringBitmap selectWanted(RoaringBitmap uids) {
+        RoaringBitmap wanted = uids.clone();
+        outcomes.values().forEach(wanted::andNot);
+        return wanted;
+    }
+
+    /** Returns those of these UIDs that have an outcome. */
+    RoaringBitmap select(Outcome outcome, RoaringBitmap uids) {
+        return RoaringBitmap.and(get(outcome), uids);
+    }
+
+    void mark(int uid, Outcome outcome) {
+        get(outcome).add(uid);
     }
 
     String encode() {
-        return validity + " " + last + unreadable.stream().map(uid -> " " + uid).collect(Collectors.joining());
+        return claimed != null
+                ? stored
+                : Stream.of(Outcome.values())
+                        .map(outcome -> encode(get(outcome)))
+                        .collect(Collectors.joining(" ", validity + " " + BITMAPS + " ", ""));
+    }
+
+    private static String encode(RoaringBitmap uids) {
+        uids.runOptimize();
+        ByteBuffer bytes = ByteBuffer.allocate(uids.serializedSizeInBytes());
+        uids.serialize(bytes);
+        return Base64.getEncoder().encodeToString(bytes.array());
     }
 }

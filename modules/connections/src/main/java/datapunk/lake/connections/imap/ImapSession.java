@@ -1,164 +1,150 @@
 package datapunk.lake.connections.imap;
 
 import datapunk.lake.connections.source.RemoteAccount;
-import datapunk.lake.connections.source.SyncFailure;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.eclipse.angus.mail.iap.BadCommandException;
+import org.eclipse.angus.mail.iap.CommandFailedException;
 import org.eclipse.angus.mail.iap.ConnectionException;
 import org.eclipse.angus.mail.iap.ProtocolException;
+import org.eclipse.angus.mail.iap.Response;
+import org.eclipse.angus.mail.imap.protocol.FetchResponse;
 import org.eclipse.angus.mail.imap.protocol.IMAPProtocol;
+import org.eclipse.angus.mail.imap.protocol.Item;
 import org.eclipse.angus.mail.imap.protocol.MailboxInfo;
+import org.eclipse.angus.mail.imap.protocol.UID;
+import org.eclipse.angus.mail.imap.protocol.UIDSet;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.RoaringBitmap;
 
-/** Opens an IMAP connection to an allowed address, secures it and signs in. */
+/** Sends commands. Whenever it is not signed in, it first does that and returns to the open folder. */
 final class ImapSession implements Closeable {
-    private static final int CONNECT_MILLIS = 8_000;
-    private static final int GREETING_MILLIS = 20_000;
-    private static final int READ_MILLIS = 300_000;
-
-    /** The response codes of RFC 5530, and Gmail's words, that do not blame the password. */
-    private static final Pattern TEMPORARY =
-            Pattern.compile("(?i)\\[(UNAVAILABLE|INUSE|LIMIT|SERVERBUG)]|simultaneous connections|bandwidth limits");
+    /** The emails in one command. RFC 7162 asks clients to stay within 8,192 bytes, and RFC 9738 lets them ask for 1,000. */
+    static final int PAGE = 500;
 
     private static final int MAX_RECONNECTS = 30;
 
-    private final RemoteAccount account;
-    private Socket connection = new Socket();
+    private final ImapConnector connector;
     private @Nullable IMAPProtocol signedIn;
-    private String folder = "";
+    private @Nullable String folder;
     private long uidValidity;
     private int reconnects;
 
-    ImapSession(RemoteAccount account) {
-        this.account = account;
+    /** A command and the reading of its responses. */
+    interface Exchange<T extends @Nullable Object> {
+        T run(IMAPProtocol protocol) throws ProtocolException;
     }
 
-    /** Returns the protocol, and signs in if necessary. */
-    IMAPProtocol open() throws IOException, ProtocolException {
+    ImapSession(RemoteAccount account) {
+        connector = new ImapConnector(account);
+    }
+
+    /** Divides UIDs into those of one command each. */
+    static List<int[]> divide(RoaringBitmap uids) {
+        int[] all = uids.toArray();
+        List<int[]> pages = new ArrayList<>();
+        for (int from = 0; from < all.length; from += PAGE) {
+            pages.add(Arrays.copyOfRange(all, from, Math.min(all.length, from + PAGE)));
+        }
+        return pages;
+    }
+
+    private IMAPProtocol open() throws IOException, ProtocolException {
         if (signedIn == null) {
-            connection.close();
-            connection = connect();
-            signedIn = signIn(connection);
+            IMAPProtocol protocol = connector.signIn();
+            if (folder != null && protocol.examine(folder).uidvalidity != uidValidity) {
+                throw new EOFException();
+            }
+            signedIn = protocol;
         }
         return signedIn;
     }
 
+    <T extends @Nullable Object> T run(Exchange<T> exchange) throws IOException, ProtocolException {
+        return exchange.run(open());
+    }
+
+    /** Returns whether the server has a capability. An asterisk at the end stands for any text. */
+    boolean offers(String capability) throws IOException, ProtocolException {
+        return run(protocol -> protocol.hasCapability(capability));
+    }
+
+    boolean isGmail() throws IOException, ProtocolException {
+        return offers("X-GM-EXT-1");
+    }
+
     /** Opens a folder read-only. */
     MailboxInfo examine(String name) throws IOException, ProtocolException {
-        MailboxInfo info = open().examine(name);
+        folder = null;
+        MailboxInfo info = run(protocol -> protocol.examine(name));
         folder = name;
         uidValidity = info.uidvalidity;
         return info;
     }
 
-    /** Returns to the folder after the server has ended the session, as Dovecot does at an email that it cannot read. */
-    void reconnect() throws IOException, ProtocolException {
-        signedIn = null;
-        if (++reconnects > MAX_RECONNECTS || open().examine(folder).uidvalidity != uidValidity) {
-            throw new EOFException();
+    /** Returns the responses to a command, unless it is refused, because those may be incomplete. */
+    Optional<List<Response>> send(String command) throws IOException, ProtocolException {
+        try {
+            return Optional.of(run(protocol -> {
+                List<Response> responses = List.of(protocol.command(command, null));
+                protocol.handleResult(responses.getLast());
+                return responses;
+            }));
+        } catch (CommandFailedException _) {
+            return Optional.empty();
+        } catch (BadCommandException e) {
+            if (!e.getResponse().toString().contains("[EXPUNGEISSUED]")) {
+                throw e;
+            }
+            return Optional.empty();
+        } catch (ConnectionException e) {
+            // Dovecot ends the session at an email that it cannot read.
+            if (e.getResponse().isSynthetic() || ++reconnects > MAX_RECONNECTS) {
+                throw e;
+            }
+            signedIn = null;
+            return Optional.empty();
         }
+    }
+
+    /** Returns the responses that have an item, by UID, unless the command is refused. */
+    Optional<Map<Integer, FetchResponse>> fetch(String items, Class<? extends Item> needed, int... uids)
+            throws IOException, ProtocolException {
+        long[] unsigned = IntStream.of(uids).mapToLong(Integer::toUnsignedLong).toArray();
+        return send("UID FETCH " + UIDSet.toString(UIDSet.createUIDSets(unsigned)) + " (UID " + items + ")")
+                .map(responses -> {
+                    Map<Integer, FetchResponse> found = new HashMap<>();
+                    for (Response response : responses) {
+                        if (response instanceof FetchResponse email
+                                && email.getItem(needed) != null
+                                && email.getItem(UID.class) != null) {
+                            found.put((int) email.getItem(UID.class).uid, email);
+                        }
+                    }
+                    return found;
+                });
+    }
+
+    /** Ends the session, which the next command starts again. */
+    void signOut() throws IOException, ProtocolException {
+        if (signedIn != null) {
+            signedIn.logout();
+        }
+        signedIn = null;
+        reconnects = 0;
+        connector.close();
     }
 
     @Override
     public void close() throws IOException {
-        connection.close();
-    }
-
-    /** Tries each address, because a server often listens only on IPv4 or on IPv6. */
-    private Socket connect() throws IOException {
-        URI url = account.url();
-        int usualPort = url.getScheme().equals("imaps") ? 993 : 143;
-        IOException failure = new ConnectException();
-        for (InetAddress address : account.resolve(url.getHost())) {
-            var socket = new Socket(Proxy.NO_PROXY);
-            try {
-                socket.connect(
-                        new InetSocketAddress(address, url.getPort() < 0 ? usualPort : url.getPort()), CONNECT_MILLIS);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                failure = e;
-            }
-        }
-        throw failure;
-    }
-
-    private IMAPProtocol signIn(Socket socket) throws IOException, ProtocolException {
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(GREETING_MILLIS);
-        boolean isSecure = account.url().getScheme().equals("imaps");
-        var protocol = new BoundedProtocol(isSecure ? startTls(socket) : socket);
-        if (!protocol.readResponse().isOK()) {
-            throw SyncFailure.SERVER_FAILED.because(
-                    "This is not an IMAP server, or it is refusing connections. Check the address and the port.");
-        }
-        protocol.capability();
-        if (!isSecure && protocol.hasCapability("STARTTLS")) {
-            protocol.simpleCommand("STARTTLS", null);
-            protocol = new BoundedProtocol(startTls(socket));
-            protocol.capability();
-        } else if (!isSecure) {
-            account.requireUnencryptedAllowed();
-        }
-        socket.setSoTimeout(READ_MILLIS);
-        authenticate(protocol, account.settings().user(), account.settings().password());
-        protocol.capability();
-        return protocol;
-    }
-
-    /** The server's own words are left out, because they could repeat the password in any encoding. */
-    private static void authenticate(IMAPProtocol protocol, String user, String password) throws IOException {
-        try {
-            if (protocol.hasCapability("AUTH=PLAIN")) {
-                protocol.authplain(null, user, password);
-            } else if (!protocol.hasCapability("LOGINDISABLED")) {
-                protocol.login(encodeUtf8(user), encodeUtf8(password));
-            } else {
-                throw SyncFailure.SIGN_IN_REFUSED.because(
-                        "The server accepts no passwords here. It may require TLS, or OAuth, which the lake does not support.");
-            }
-        } catch (ConnectionException _) {
-            throw new EOFException();
-        } catch (ProtocolException e) {
-            throw TEMPORARY.matcher(String.valueOf(e.getMessage())).find()
-                    ? SyncFailure.SERVER_FAILED.because("The server is busy or cannot check passwords at the moment.")
-                    : SyncFailure.SIGN_IN_REFUSED.because(
-                            "The server refused the user name or password. Many providers need an app password, and IMAP turned on in their settings.");
-        }
-    }
-
-    /** For LOGIN, Angus sends the low byte of each character. */
-    private static String encodeUtf8(String text) {
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-    }
-
-    private Socket startTls(Socket plain) throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, account.loadTrust().getTrustManagers(), null);
-            var socket = (SSLSocket)
-                    context.getSocketFactory().createSocket(plain, account.url().getHost(), plain.getPort(), true);
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
-        } catch (GeneralSecurityException e) {
-            throw new SSLException(e);
-        }
+        connector.close();
     }
 }

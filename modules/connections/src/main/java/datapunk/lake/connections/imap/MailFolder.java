@@ -1,5 +1,6 @@
 package datapunk.lake.connections.imap;
 
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.iap.ProtocolException;
-import org.eclipse.angus.mail.imap.protocol.IMAPProtocol;
 import org.eclipse.angus.mail.imap.protocol.ListInfo;
 
 /**
@@ -37,12 +37,12 @@ record MailFolder(String name, String label, boolean byDefault) {
             "(?iu)(inbox/)?(drafts?|spam|junk( e-?mail)?|bulk mail|trash|deleted (items|messages)|entwürfe|papierkorb|gelöscht|spamverdacht)");
 
     /** Lists the folders that can be opened. Gmail's are views of one folder that has every email with all its labels. */
-    static List<MailFolder> list(IMAPProtocol protocol) throws ProtocolException {
-        List<ListInfo> all = Stream.ofNullable(protocol.list("", "*"))
+    static List<MailFolder> list(ImapSession session) throws IOException, ProtocolException {
+        List<ListInfo> all = Stream.ofNullable(session.run(protocol -> protocol.list("", "*")))
                 .flatMap(Stream::of)
                 .filter(info -> info.canOpen && !hasUse(info, "\\NonExistent"))
                 .toList();
-        boolean hasAllMail = isGmail(protocol) && all.stream().anyMatch(info -> hasUse(info, "\\All"));
+        boolean hasAllMail = session.isGmail() && all.stream().anyMatch(info -> hasUse(info, "\\All"));
         return all.stream()
                 .map(info -> {
                     String label = chooseLabel(info);
@@ -57,10 +57,6 @@ record MailFolder(String name, String label, boolean byDefault) {
                 .sorted(Comparator.comparing((MailFolder folder) -> !folder.label.equals("Inbox"))
                         .thenComparing(MailFolder::name))
                 .toList();
-    }
-
-    static boolean isGmail(IMAPProtocol protocol) {
-        return protocol.hasCapability("X-GM-EXT-1");
     }
 
     private static boolean hasUse(ListInfo info, String use) {

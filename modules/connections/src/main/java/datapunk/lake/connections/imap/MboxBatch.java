@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** Collects emails in a file of the format mboxrd, with Takeout's headers. Closing it imports them, and then saves the cursors. */
+/** Collects emails in a file of the format mboxrd, with Takeout's headers. An import of them is followed by saving the cursors. */
 final class MboxBatch implements Closeable {
     private static final long FULL_BYTES = 128L << 20;
     private static final String FOLDER_KEY = "folder ";
@@ -33,15 +33,20 @@ final class MboxBatch implements Closeable {
     private final SyncTarget target;
     private final Map<String, String> stored;
     private final Map<String, FolderCursor> cursors = new HashMap<>();
-    private final SeenEmails seen;
+    private SeenEmails seen;
 
     /** Two polynomials give a 64-bit checksum, which costs far less than SHA-256. */
     private final CRC32 highBits = new CRC32();
 
     private final CRC32C lowBits = new CRC32C();
     private long receivedSecond;
-    private final Path path;
-    private final FileChannel file;
+    private Path path;
+
+    /** It stays closed after a failed import, so the cursors, which are then ahead of the lake, are never saved. */
+    private FileChannel file;
+
+    /** The bytes fetched since the last import, including those of emails that were seen before. */
+    private long fetched;
 
     /** The end of the last complete email. */
     private long complete;
@@ -55,20 +60,21 @@ final class MboxBatch implements Closeable {
 
     MboxBatch(SyncTarget target) throws IOException {
         this.target = target;
-        stored = target.readCursors(FOLDER_KEY);
+        stored = new HashMap<>(target.readCursors(FOLDER_KEY));
         seen = new SeenEmails(target);
         path = target.createFile();
         file = FileChannel.open(path, StandardOpenOption.WRITE);
     }
 
-    FolderCursor openCursor(String folder, long uidValidity) {
-        return cursors.computeIfAbsent(
-                FOLDER_KEY + folder,
-                key -> new FolderCursor(stored.getOrDefault(key, ""), target.epoch(), uidValidity));
+    FolderCursor openCursor(String folder, long uidValidity) throws IOException {
+        String key = FOLDER_KEY + folder;
+        var cursor = new FolderCursor(stored.getOrDefault(key, ""), target.epoch(), uidValidity);
+        cursors.put(key, cursor);
+        return cursor;
     }
 
     boolean isFull() {
-        return complete >= FULL_BYTES;
+        return fetched >= FULL_BYTES;
     }
 
     /** Starts an email, and discards one that was not ended. */
@@ -90,6 +96,7 @@ final class MboxBatch implements Closeable {
 
     /** Adds a piece of the email, and quotes the lines that could be taken for a separator. */
     void append(byte[] bytes, int start, int length) {
+        fetched += length;
         highBits.update(bytes, start, length);
         lowBits.update(bytes, start, length);
         ByteBuffer out = ByteBuffer.allocate(length + length / FROM.length + 2 * FROM.length);
@@ -138,10 +145,24 @@ final class MboxBatch implements Closeable {
         }
     }
 
+    /** Imports the complete emails, and starts a new file. */
+    void importEmails() throws IOException {
+        close();
+        seen = new SeenEmails(target);
+        path = target.createFile();
+        file = FileChannel.open(path, StandardOpenOption.WRITE);
+        complete = 0;
+        fetched = 0;
+    }
+
+    /** Imports the complete emails. */
     @Override
     public void close() throws IOException {
-        try (file) {
-            file.truncate(complete);
+        if (!file.isOpen()) {
+            return;
+        }
+        try (FileChannel full = file) {
+            full.truncate(complete);
         }
         if (complete > 0) {
             target.importFiles(List.of(new SyncTarget.NamedFile(path, "emails.mbox")));
@@ -150,5 +171,7 @@ final class MboxBatch implements Closeable {
         cursors.forEach((folder, cursor) -> changes.put(folder, cursor.encode()));
         changes.entrySet().removeAll(stored.entrySet());
         target.saveCursors(changes);
+        changes.keySet().retainAll(cursors.keySet());
+        stored.putAll(changes);
     }
 }
