@@ -45,6 +45,7 @@ export const connections: typeof en = {
     spam: (n) => `${count(n)} im Spam`,
     trash: (n) => `${count(n)} im Papierkorb`,
     draft: (n) => `${count(n)} in Entwürfen`,
+    'other-folder': (n) => `${count(n)} auch in einem anderen Ordner`,
     'not-found': (n) => `${count(n)} aufgelistet, aber nicht auf dem Server`,
   },
   mayHideOlder: (folder, total) => `„${folder}“ enthält genau ${count(total)} E-Mails. Ab dieser Anzahl blenden manche Anbieter ältere aus. Um sie abzurufen, verschiebe neuere E-Mails in einen anderen Ordner.`,

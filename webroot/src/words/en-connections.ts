@@ -45,6 +45,7 @@ export const connections = {
     spam: (n: number) => `${count(n)} in spam`,
     trash: (n: number) => `${count(n)} in the trash`,
     draft: (n: number) => `${count(n)} in drafts`,
+    'other-folder': (n: number) => `${count(n)} also in another folder`,
     'not-found': (n: number) => `${count(n)} listed but not on the server`,
   },
   mayHideOlder: (folder: string, total: number) => `“${folder}” has exactly ${count(total)} emails. At this number, some providers hide older ones. To fetch those, move newer emails to another folder.`,

@@ -159,6 +159,31 @@ class ImapSyncIT {
     }
 
     @Test
+    void translatedFoldersAndAFolderOfAllEmailsAreRecognised() throws IOException {
+        try (var french = new Dovecot("namespace inbox {\ninbox = yes\nmailbox Tout {\nspecial_use = \\All\n}\n}")) {
+            var box = new SyncedMailbox(french, "amelie", lake.database());
+            box.deliver("INBOX", "new");
+            box.deliver("&AMk-l&AOk-ments supprim&AOk-s.Vieux", "bad");
+            for (String subject : List.of("new", "bad", "old")) {
+                box.deliver("Tout", subject);
+            }
+            String sent = "To: Ida Berg <ida@example.org>\r\n" + box.compose("reply", "Merci");
+            french.deliver(
+                    box.user(),
+                    "&AMk-l&AOk-ments envoy&AOk-s",
+                    sent.getBytes(StandardCharsets.UTF_8),
+                    SyncedMailbox.RECEIVED);
+            String id = connect(box.describe());
+            assertEquals("new old reply", box.listSubjects());
+            assertEquals(
+                    "INBOX 1 of 1, Éléments envoyés 1 of 1, Tout 1 of 3, Éléments supprimés.Vieux 0 of 1",
+                    client.showCounts(id));
+            lake.settle();
+            assertTrue(client.get("people?linked=true").encode().contains("Ida Berg"));
+        }
+    }
+
+    @Test
     void anUnreadableEmailIsReportedAndFetchedLater() throws IOException {
         var box = open("damaged");
         box.deliver("INBOX", "a");

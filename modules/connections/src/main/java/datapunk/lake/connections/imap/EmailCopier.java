@@ -84,8 +84,8 @@ final class EmailCopier {
             }
             batch.append(piece.getBytes(), piece.getStart(), piece.getCount());
             if (piece.getCount() != PIECE_BYTES) {
-                batch.endEmail();
-                cursor.mark(uid, FolderCursor.Outcome.FETCHED);
+                boolean isRepeated = !batch.endEmail() && folder.hasAll() && !session.isGmail();
+                cursor.mark(uid, isRepeated ? FolderCursor.Outcome.REPEATED : FolderCursor.Outcome.FETCHED);
                 return;
             }
             response = session.fetch(namePiece(end), BODY.class, uid)
@@ -101,7 +101,7 @@ final class EmailCopier {
                 ? Stream.of(labels)
                         .map(label -> BASE64MailboxDecoder.decode(label).replaceFirst("^\\\\", ""))
                 : Stream.empty();
-        return Stream.concat(Stream.of(folder.label()), others)
+        return Stream.concat(folder.labels().stream(), others)
                 .filter(label -> !label.isEmpty())
                 .distinct()
                 .toList();

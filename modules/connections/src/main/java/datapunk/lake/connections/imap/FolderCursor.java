@@ -25,7 +25,9 @@ final class FolderCursor {
         /** It has been fetched. */
         FETCHED,
         /** The server received it before the start date. */
-        OLDER
+        OLDER,
+        /** It has been fetched from a folder that has all emails, and had come from another folder before. */
+        REPEATED
     }
 
     private final String stored;

@@ -22,7 +22,7 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param isLimited whether the server announces a limit, or one search did not return the whole folder
  */
-record FolderListing(long validity, long total, RoaringBitmap uids, boolean isLimited) {
+record FolderListing(String folder, long validity, long total, RoaringBitmap uids, boolean isLimited) {
     private static final int MAX_EMAILS = 2_000_000;
 
     /** The response to a search of a larger folder could exceed the limit of {@link BoundedProtocol}. */
@@ -32,6 +32,14 @@ record FolderListing(long validity, long total, RoaringBitmap uids, boolean isLi
     static FolderListing read(ImapSession session, String folder) throws IOException, ProtocolException {
         FolderListing first = readOnce(session, folder);
         return first.isComplete() ? first : readOnce(session, folder);
+    }
+
+    /** Opens the folder again after others. */
+    void reopen(ImapSession session) throws IOException, ProtocolException {
+        if (session.examine(folder).uidvalidity != validity) {
+            throw SyncFailure.SERVER_FAILED.because(
+                    "The server has renumbered “" + folder + "” during the sync. The next sync reads it again.");
+        }
     }
 
     boolean isComplete() {
@@ -58,7 +66,7 @@ record FolderListing(long validity, long total, RoaringBitmap uids, boolean isLi
         for (int from = 1; from <= total && uids.getCardinality() < total; from += ImapSession.PAGE) {
             addListed(session, "FETCH " + from + ":" + Math.min(total, from + ImapSession.PAGE - 1) + " (UID)", uids);
         }
-        return new FolderListing(mailbox.uidvalidity, Math.max(total, uids.getCardinality()), uids, isLimited);
+        return new FolderListing(folder, mailbox.uidvalidity, Math.max(total, uids.getCardinality()), uids, isLimited);
     }
 
     /** Returns whether the responses to a command had any new UID. */

@@ -35,18 +35,24 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
             .appendPattern("d-MMM-yyyy")
             .toFormatter(Locale.US);
 
-    FolderCount read(MailFolder folder) throws IOException, ProtocolException {
-        FolderListing listing = FolderListing.read(session, folder.name());
+    /** Reads the open folder, except for the emails that are also in an unwanted folder. */
+    FolderCount read(MailFolder folder, FolderListing listing, List<MailFolder> unwanted)
+            throws IOException, ProtocolException {
         FolderCursor cursor = batch.openCursor(folder.name(), listing.validity());
         if (since.isPresent()) {
             markOlder(folder, cursor, cursor.selectWanted(listing.uids()), since.get());
         }
         cursor.settleClaim(listing);
-        copyAll(folder, cursor, cursor.selectWanted(listing.uids()));
-        if (!cursor.selectWanted(listing.uids()).isEmpty()) {
-            listing = dropVanished(folder, listing);
+        RoaringBitmap wanted = cursor.selectWanted(listing.uids());
+        var excluded = new RoaringBitmap();
+        if (!wanted.isEmpty() && !unwanted.isEmpty()) {
+            excluded = new UnwantedEmails(session, () -> target.reportProgress(folder.name(), 0, 0))
+                    .find(wanted, listing, unwanted);
+            wanted.andNot(excluded);
         }
-        return count(folder, cursor, listing);
+        copyAll(folder, cursor, wanted);
+        boolean hasAllArrived = cursor.selectWanted(wanted).isEmpty();
+        return count(folder, cursor, hasAllArrived ? listing : dropVanished(folder, listing), excluded);
     }
 
     /** Asks for the date of each email, because the result of a search by date cannot be compared with any count. */
@@ -101,23 +107,27 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
         }
         long vanished = RoaringBitmap.andNotCardinality(before.uids(), now.uids());
         return new FolderListing(
+                before.folder(),
                 before.validity(),
                 before.total() - vanished,
                 RoaringBitmap.and(before.uids(), now.uids()),
                 before.isLimited());
     }
 
-    private static FolderCount count(MailFolder folder, FolderCursor cursor, FolderListing listing) {
+    private static FolderCount count(
+            MailFolder folder, FolderCursor cursor, FolderListing listing, RoaringBitmap excluded) {
+        RoaringBitmap older = cursor.select(Outcome.OLDER, listing.uids());
+        long elsewhere = cursor.select(Outcome.REPEATED, listing.uids()).getLongCardinality()
+                + RoaringBitmap.andCardinality(excluded, listing.uids());
         FolderCount count = FolderCount.of(
                 folder.name(),
                 listing.total(),
                 cursor.select(Outcome.FETCHED, listing.uids()).getLongCardinality(),
-                List.of(new LeftOut(
-                        Reason.BEFORE_START,
-                        cursor.select(Outcome.OLDER, listing.uids()).getLongCardinality())));
+                List.of(
+                        new LeftOut(Reason.BEFORE_START, older.getLongCardinality()),
+                        new LeftOut(Reason.OTHER_FOLDER, elsewhere)));
         // If the window reaches back beyond the start date, nothing that is wanted lies behind it.
-        boolean mayHideOlder = WINDOWS.contains(listing.total())
-                && cursor.select(Outcome.OLDER, listing.uids()).isEmpty();
+        boolean mayHideOlder = WINDOWS.contains(listing.total()) && older.isEmpty();
         return new FolderCount(
                 count.folder(), count.total(), count.fetched(), count.leftOut(), count.missing(), mayHideOlder);
     }

@@ -88,8 +88,13 @@ final class ImapConnector implements Closeable {
             account.requireUnencryptedAllowed();
         }
         socket.setSoTimeout(READ_MILLIS);
+        boolean offeredId = protocol.hasCapability("ID");
         authenticate(protocol, account.settings().user(), account.settings().password());
         protocol.capability();
+        if (offeredId || protocol.hasCapability("ID")) {
+            // NetEase opens no folder for a client without a name. A refusal elsewhere does no harm.
+            protocol.command("ID (\"name\" \"Datapunk Lake\")", null);
+        }
         return protocol;
     }
 

@@ -1,10 +1,12 @@
 package datapunk.lake.connections.imap;
 
+import datapunk.lake.bus.connections.FolderCount.Reason;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.iap.ProtocolException;
@@ -13,60 +15,67 @@ import org.eclipse.angus.mail.imap.protocol.ListInfo;
 /**
  * A folder on the server.
  *
- * @param label the label of its emails; a special folder has the one that Takeout uses
+ * @param labels the labels of its emails; a special folder has the one that Takeout uses, and passes it to its subfolders
+ * @param omission why its emails are left out unless the user chooses it; empty if they are synced, here or elsewhere
+ * @param hasAll whether it has all emails, including those of the other folders
  */
-record MailFolder(String name, String label, boolean byDefault) {
-    private static final Map<String, String> SPECIAL_USES = Map.of(
-            "\\sent",
-            "Sent",
-            "\\drafts",
-            "Drafts",
-            "\\junk",
-            "Spam",
-            "\\trash",
-            "Trash",
-            "\\flagged",
-            "Starred",
-            "\\important",
-            "Important",
-            "\\all",
-            "");
+record MailFolder(String name, List<String> labels, boolean byDefault, Optional<Reason> omission, boolean hasAll) {
+    /** Special folders lie at the top or directly below one of these. "Projects/Drafts" is the user's own. */
+    private static final Pattern ROOT = Pattern.compile("(?i)^(inbox|\\[gmail]|\\[google mail])/");
 
-    /** Servers without RFC 6154 reveal a folder's purpose only by its name. */
-    private static final Pattern UNWANTED = Pattern.compile(
-            "(?iu)(inbox/)?(drafts?|spam|junk( e-?mail)?|bulk mail|trash|deleted (items|messages)|entwürfe|papierkorb|gelöscht|spamverdacht)");
-
-    /** Lists the folders that can be opened. Gmail's are views of one folder that has every email with all its labels. */
+    /** Lists the folders that can be opened. The inbox comes first, and a folder that has all emails last. */
     static List<MailFolder> list(ImapSession session) throws IOException, ProtocolException {
         List<ListInfo> all = Stream.ofNullable(session.run(protocol -> protocol.list("", "*")))
                 .flatMap(Stream::of)
-                .filter(info -> info.canOpen && !hasUse(info, "\\NonExistent"))
                 .toList();
-        boolean hasAllMail = session.isGmail() && all.stream().anyMatch(info -> hasUse(info, "\\All"));
+        Map<String, FolderPurpose> marked = new HashMap<>();
+        for (ListInfo info : all) {
+            FolderPurpose.findByAttribute(info.attrs).ifPresent(purpose -> marked.put(toPath(info), purpose));
+        }
+        boolean hasGmailViews = session.isGmail() && marked.containsValue(FolderPurpose.ALL);
         return all.stream()
-                .map(info -> {
-                    String label = chooseLabel(info);
-                    boolean isView = hasUse(info, "\\All") || hasUse(info, "\\Flagged");
-                    return new MailFolder(
-                            info.name,
-                            label,
-                            hasAllMail
-                                    ? hasUse(info, "\\All")
-                                    : !isView && !UNWANTED.matcher(label).matches());
-                })
-                .sorted(Comparator.comparing((MailFolder folder) -> !folder.label.equals("Inbox"))
+                .filter(info -> info.canOpen && Stream.of(info.attrs).noneMatch("\\NonExistent"::equalsIgnoreCase))
+                .map(info -> describe(info, marked, hasGmailViews))
+                .sorted(Comparator.comparing((MailFolder folder) -> !folder.name.equalsIgnoreCase("INBOX"))
+                        .thenComparing(MailFolder::hasAll)
                         .thenComparing(MailFolder::name))
                 .toList();
     }
 
-    private static boolean hasUse(ListInfo info, String use) {
-        return Stream.of(info.attrs).anyMatch(use::equalsIgnoreCase);
+    private static MailFolder describe(ListInfo info, Map<String, FolderPurpose> marked, boolean hasGmailViews) {
+        String path = toPath(info);
+        Optional<FolderPurpose> own = findPurpose(path, marked);
+        Optional<FolderPurpose> purpose = own.or(() -> findInheritedPurpose(path, marked));
+        List<String> labels = Stream.concat(
+                        purpose.map(FolderPurpose::label).stream(),
+                        own.isPresent() ? Stream.empty() : Stream.of(path.equalsIgnoreCase("INBOX") ? "Inbox" : path))
+                .toList();
+        boolean hasAll = own.equals(Optional.of(FolderPurpose.ALL));
+        Optional<Reason> omission = purpose.flatMap(FolderPurpose::findOmission);
+        if (hasGmailViews) {
+            // All Mail has every email with all its labels, except those in Gmail's own spam and trash.
+            omission = omission.filter(reason -> reason != Reason.DRAFT && marked.containsKey(path));
+            return new MailFolder(info.name, labels, hasAll, omission, hasAll);
+        }
+        boolean isView = own.equals(Optional.of(FolderPurpose.STARRED));
+        return new MailFolder(info.name, labels, omission.isEmpty() && !isView, omission, hasAll);
     }
 
-    private static String chooseLabel(ListInfo info) {
-        return Stream.of(info.attrs)
-                .flatMap(use -> Stream.ofNullable(SPECIAL_USES.get(use.toLowerCase(Locale.ROOT))))
-                .findFirst()
-                .orElse(info.name.equalsIgnoreCase("INBOX") ? "Inbox" : info.name.replace(info.separator, '/'));
+    private static Optional<FolderPurpose> findPurpose(String path, Map<String, FolderPurpose> marked) {
+        return Optional.ofNullable(marked.get(path))
+                .or(() -> FolderPurpose.findByName(ROOT.matcher(path).replaceFirst("")));
+    }
+
+    /** Returns the purpose of the nearest folder above that is for sent emails, drafts, spam or trash. */
+    private static Optional<FolderPurpose> findInheritedPurpose(String path, Map<String, FolderPurpose> marked) {
+        return Stream.iterate(path.lastIndexOf('/'), end -> end > 0, end -> path.lastIndexOf('/', end - 1))
+                .flatMap(end -> findPurpose(path.substring(0, end), marked).stream())
+                .filter(purpose ->
+                        purpose == FolderPurpose.SENT || purpose.findOmission().isPresent())
+                .findFirst();
+    }
+
+    private static String toPath(ListInfo info) {
+        return info.name.replace(info.separator, '/');
     }
 }

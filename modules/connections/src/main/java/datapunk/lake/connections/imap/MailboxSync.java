@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.eclipse.angus.mail.iap.CommandFailedException;
 import org.eclipse.angus.mail.iap.ProtocolException;
 
@@ -27,13 +28,19 @@ final class MailboxSync {
 
     void run() throws IOException, ProtocolException {
         List<MailFolder> folders = MailFolder.list(session);
+        List<MailFolder> chosen = folders.stream().filter(this::isChosen).toList();
+        List<MailFolder> unwanted = folders.stream()
+                .filter(folder -> folder.omission().isPresent() && !isChosen(folder))
+                .toList();
+        if (session.isGmail() && settings.folders().isEmpty() && chosen.stream().noneMatch(MailFolder::hasAll)) {
+            problems.add("Gmail hides All Mail, so archived emails are missing. Choose “Show in IMAP” for it in"
+                    + " Gmail's settings of labels, or choose the folders of this connection.");
+        }
         // Closing the batch imports its complete emails, also after a failure.
         try (var batch = new MboxBatch(target)) {
-            var reader = new FolderReader(session, batch, target, settings.since());
-            for (MailFolder folder : folders) {
-                if (isChosen(folder)) {
-                    read(reader, folder);
-                }
+            readAll(new FolderReader(session, batch, target, settings.since()), chosen, unwanted);
+            if (settings.folders().isEmpty()) {
+                countUnwanted(unwanted);
             }
             session.signOut();
         }
@@ -47,21 +54,60 @@ final class MailboxSync {
                 : settings.folders().contains(folder.name());
     }
 
-    private void read(FolderReader reader, MailFolder folder) throws IOException, ProtocolException {
-        try {
-            FolderCount count = reader.read(folder);
-            counts.add(count);
-            if (count.missing() > 0) {
-                problems.add(String.format(
-                        Locale.US,
-                        "The server did not deliver %,d of the %,d emails in “%s”.",
-                        count.missing(),
-                        count.total(),
-                        folder.name()));
+    /**
+     * A folder that has all emails is listed first and read last. So each email that is in another folder too has
+     * come from there, with its label, even if it arrives during the sync.
+     */
+    private void readAll(FolderReader reader, List<MailFolder> chosen, List<MailFolder> unwanted)
+            throws IOException, ProtocolException {
+        Optional<FolderListing> early = Optional.empty();
+        if (chosen.size() > 1 && chosen.getLast().hasAll()) {
+            try {
+                early = Optional.of(FolderListing.read(session, chosen.getLast().name()));
+            } catch (CommandFailedException _) {
+                // It is tried again, and reported, in its turn.
             }
-        } catch (CommandFailedException e) {
-            problems.add("The server cannot open “" + folder.name() + "”: "
-                    + e.getResponse().getRest());
+        }
+        for (MailFolder folder : chosen) {
+            try {
+                FolderListing listing;
+                if (early.isPresent() && early.get().folder().equals(folder.name())) {
+                    listing = early.get();
+                    listing.reopen(session);
+                } else {
+                    listing = FolderListing.read(session, folder.name());
+                }
+                boolean includesUnwanted = folder.hasAll() && !session.isGmail();
+                addCount(reader.read(folder, listing, includesUnwanted ? unwanted : List.of()));
+            } catch (CommandFailedException e) {
+                problems.add("The server cannot open “" + folder.name() + "”: "
+                        + e.getResponse().getRest());
+            }
+        }
+    }
+
+    private void addCount(FolderCount count) {
+        counts.add(count);
+        if (count.missing() > 0) {
+            problems.add(String.format(
+                    Locale.US,
+                    "The server did not deliver %,d of the %,d emails in “%s”.",
+                    count.missing(),
+                    count.total(),
+                    count.folder()));
+        }
+    }
+
+    /** The counts show the user if a folder has been mistaken for the trash. */
+    private void countUnwanted(List<MailFolder> unwanted) throws IOException, ProtocolException {
+        for (MailFolder folder : unwanted) {
+            try {
+                int total = Math.max(0, session.examine(folder.name()).total);
+                var all = new FolderCount.LeftOut(folder.omission().orElseThrow(), total);
+                counts.add(FolderCount.of(folder.name(), total, 0, List.of(all)));
+            } catch (CommandFailedException _) {
+                // Nothing in this folder is wanted.
+            }
         }
     }
 

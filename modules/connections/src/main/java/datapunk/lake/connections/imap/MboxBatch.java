@@ -126,13 +126,15 @@ final class MboxBatch implements Closeable {
         write(out.flip());
     }
 
-    /** Keeps the email, unless it has been seen. */
-    void endEmail() {
+    /** Keeps the email unless it has been seen, and returns whether it is new. */
+    boolean endEmail() {
         write(ByteBuffer.wrap(FROM, 0, Math.max(0, matched)));
         write(StandardCharsets.US_ASCII.encode(isLineEnded ? "\r\n" : "\r\n\r\n"));
-        if (seen.add(((highBits.getValue() << Integer.SIZE) | lowBits.getValue()) + receivedSecond)) {
+        boolean isNew = seen.add(((highBits.getValue() << Integer.SIZE) | lowBits.getValue()) + receivedSecond);
+        if (isNew) {
             complete = position;
         }
+        return isNew;
     }
 
     private void write(ByteBuffer bytes) {

@@ -19,6 +19,9 @@ class ScriptedServerIT extends ScriptedImapTestCase {
         server.offer("X-GM-EXT-1");
         server.addFolder("[Gmail]", "\\Noselect");
         server.addFolder("[Gmail]/All Mail", "\\All");
+        server.addFolder("[Gmail]/Drafts", "\\Drafts");
+        server.addFolder("[Gmail]/Bin", "\\Trash");
+        server.addFolder("Deleted Items", "");
         server.put("[Gmail]/All Mail", 4_000_000_000L, "", "");
         server.answer(
                 "PEEK",
@@ -39,6 +42,7 @@ class ScriptedServerIT extends ScriptedImapTestCase {
                         "UID SEARCH UID 1:*",
                         "UID FETCH 4000000000 (UID RFC822.SIZE)",
                         "UID FETCH 4000000000 (UID INTERNALDATE X-GM-LABELS BODY.PEEK[]<0.1048576>)",
+                        "EXAMINE [Gmail]/Bin",
                         "LOGOUT"),
                 server.takeCommands());
     }
