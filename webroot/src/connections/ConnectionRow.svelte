@@ -45,7 +45,9 @@
     <p class="dim small num">{s.progress(folder, done, total)}</p>
   {/if}
   {#if c.counts.length}<SyncCounts counts={c.counts} />{/if}
+  {#if c.expectedEnd}<p>{s.expectedEnd(dateTime(c.expectedEnd))}</p>{/if}
   {#if c.problem}<SyncProblem {...c.problem} />{/if}
+  {#if c.next && (c.state === 'failed' || c.state === 'waiting')}<p class="dim small">{s.next(dateTime(c.next))}</p>{/if}
   {#if c.state !== 'removing'}
     <p class="links">
       {#if !isRemoved}

@@ -38,8 +38,18 @@ final class RemoteSources {
         T send(RemoteSource source, RemoteAccount account) throws IOException;
     }
 
+    /** A test has no next attempt, so it does not tell apart the failures that differ only in when that is. */
     List<ConnectionsApi.Folder> listFolders(Owner owner, ConnectionSettings settings) {
-        return call(owner, settings, RemoteSource::listFolders);
+        try {
+            return call(owner, settings, RemoteSource::listFolders);
+        } catch (FaultException e) {
+            if (e.fault().code().equals(SyncFailure.SIGN_IN_FAILED.code())) {
+                throw SyncFailure.SIGN_IN_REFUSED.because(e.fault().detail());
+            }
+            throw e.fault().code().equals(SyncFailure.LIMIT_REACHED.code())
+                    ? SyncFailure.SERVER_FAILED.because(e.fault().detail())
+                    : e;
+        }
     }
 
     void sync(Owner owner, ConnectionSettings settings, SyncTarget target) {
@@ -66,9 +76,12 @@ final class RemoteSources {
             throw SyncFailure.SERVER_UNREACHABLE.because("The server " + host
                     + " does not answer, or has closed the connection. Check the address, the port and the network.");
         } catch (FaultException e) {
-            throw e.fault().code().equals(SyncFailure.SERVER_FAILED.code())
-                    ? SyncFailure.SERVER_FAILED.because(maskSecrets(e.fault().detail(), settings.password()))
-                    : e;
+            for (SyncFailure quoting : List.of(SyncFailure.SERVER_FAILED, SyncFailure.LIMIT_REACHED)) {
+                if (e.fault().code().equals(quoting.code())) {
+                    throw quoting.because(maskSecrets(e.fault().detail(), settings.password()));
+                }
+            }
+            throw e;
         }
     }
 

@@ -66,7 +66,8 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                 readTime(row, "due"),
                 Optional.ofNullable(code).map(known -> new ConnectionStatus.Problem(known, detail)),
                 row.getLong("imports"),
-                StoredCounts.decode(row.getString("counts")));
+                StoredCounts.decode(row.getString("counts")),
+                readTime(row, "expected_end"));
         return new StoredConnection(
                 new Owner(row.getInt("shard_key")),
                 status,

@@ -5,6 +5,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.connections.source.SyncPostponedException;
 import datapunk.lake.connections.source.SyncTarget;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -93,6 +94,9 @@ final class SyncRun implements SyncTarget {
                             .decrypt(connection)
                             .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING)),
                     this);
+        } catch (SyncPostponedException e) {
+            return writeIfCurrent(
+                    "postponed", e.resume().toString(), e.expectedEnd().toString(), counts, shard, connection.id());
         }
         return writeIfCurrent(
                 "succeeded", connection.status().next().map(Instant::toString), counts, shard, connection.id());

@@ -1,10 +1,11 @@
 -- Another host may have the key, so each process decides for itself whether the secret is needed.
 select shard_key, id, kind, name, address, user_name, allow_unencrypted, certificate, folders, since, revision, epoch,
-       coalesce(encode(secret, 'base64'), '') as secret, synced, problem, counts,
+       coalesce(encode(secret, 'base64'), '') as secret, synced, problem, counts, expected_end,
        case when mode <> 'ACTIVE' then mode
             when k.missing then 'FAILED'
             when due <= now() then 'SYNCING'
             when problem_code is not null then 'FAILED'
+            when expected_end is not null then 'WAITING'
             else 'SYNCED' end as state,
        case when not k.missing then progress end as progress,
        case when not k.missing then due end as due,

@@ -9,5 +9,5 @@ set name = excluded.name, address = excluded.address, user_name = excluded.user_
     epoch = c.epoch + ((c.address, c.user_name) <> (excluded.address, excluded.user_name)
                        or coalesce(excluded.since, '-infinity') < coalesce(c.since, '-infinity'))::int,
     due = case when c.mode = 'ACTIVE' then now() end, progress = null, failures = 0, problem_code = null, problem = null,
-    counts = '[]'
+    counts = '[]', expected_end = null
 where c.secret is not null

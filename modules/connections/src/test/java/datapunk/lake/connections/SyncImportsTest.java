@@ -45,7 +45,8 @@ class SyncImportsTest {
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                List.of());
+                List.of(),
+                Optional.empty());
         try (var imports = new SyncImports(
                 new StoredConnection(member, status, "", 0, 0),
                 null,

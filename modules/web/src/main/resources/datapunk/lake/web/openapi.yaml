@@ -8134,7 +8134,7 @@ components:
               byDefault: {type: boolean, description: Whether it is synced if no folders are chosen.}
     Connection:
       type: object
-      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports, counts]
+      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports, counts, expectedEnd]
       properties:
         id: {type: string, format: uuid}
         kind: {$ref: '#/components/schemas/ConnectionKind'}
@@ -8145,7 +8145,10 @@ components:
         certificate: {type: string}
         folders: {type: array, items: {type: string}}
         since: {type: [string, 'null'], format: date}
-        state: {type: string, enum: [syncing, synced, failed, paused, removing, removed]}
+        state:
+          type: string
+          description: '`waiting`: the sync has fetched what Gmail allows in a day, and continues at `next`.'
+          enum: [syncing, synced, waiting, failed, paused, removing, removed]
         progress:
           type: [object, 'null']
           description: How many of the new records in a folder have been fetched.
@@ -8161,13 +8164,14 @@ components:
           description: Why the last sync failed.
           required: [code, detail]
           properties:
-            code: {type: string, description: 'A code of a failed test, or `sync-not-stored`.'}
+            code: {type: string, description: 'A code of a failed test, `sync-not-stored`, or `sign-in-failed` or `limit-reached`, which are tried again hours later.'}
             detail: {type: string}
         imports: {type: integer, description: How many of its imports are neither undone nor replaced.}
         counts:
           type: array
           description: How complete each folder was at the end of the last sync. Empty if that did not get so far.
           items: {$ref: '#/components/schemas/FolderCount'}
+        expectedEnd: {type: [string, 'null'], format: date-time, description: When a sync that is spread over several days will probably be complete.}
     FolderCount:
       type: object
       required: [folder, total, fetched, leftOut, missing, mayHideOlder]

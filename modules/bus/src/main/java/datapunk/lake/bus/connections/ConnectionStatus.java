@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param next when the next sync is due; empty while the connection waits for its user
  * @param imports how many of its imports are neither undone nor replaced
  * @param counts how complete each folder was at the end of the last sync; empty if that did not get so far
+ * @param expectedEnd when a sync that is spread over several days will probably be complete
  */
 public record ConnectionStatus(
         UUID id,
@@ -32,7 +33,8 @@ public record ConnectionStatus(
         Optional<Instant> next,
         Optional<Problem> problem,
         long imports,
-        List<FolderCount> counts)
+        List<FolderCount> counts,
+        Optional<Instant> expectedEnd)
         implements BusMessage {
     /** What a connection is doing. */
     public enum State {
@@ -40,6 +42,8 @@ public record ConnectionStatus(
         SYNCING,
         /** The last sync succeeded. */
         SYNCED,
+        /** The sync has fetched what it may in a day, and continues later. */
+        WAITING,
         /** The last sync failed, or the secret is needed again. */
         FAILED,
         /** The user has paused it. */

@@ -27,8 +27,8 @@ final class BadResponseException extends IOException {
     FaultException toFailure() {
         return switch (status) {
             case 403 ->
-                SyncFailure.SIGN_IN_REFUSED.because(
-                        "The server denied access. Check the address, the user name and the password.");
+                SyncFailure.SIGN_IN_FAILED.because(
+                        "The server denied access (HTTP status 403). If this does not pass, check that the address is still valid, and that you may read it.");
             case 404, 410 -> SyncFailure.FOLDER_MISSING.because("The server has nothing at this address.");
             default -> SyncFailure.SERVER_FAILED.because(String.valueOf(getMessage()));
         };

@@ -49,6 +49,12 @@ final class HttpSession implements AutoCloseable {
     private static final Pattern UNESCAPED =
             Pattern.compile("[ \"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|(?<!//)\\[|](?![:/])");
 
+    /** For a published calendar, Microsoft sends an agent that does not look like a browser to an error page. */
+    private static final Pattern OUTLOOK_CALENDAR =
+            Pattern.compile("(?i)https?://(outlook\\.(office365|office|live)\\.com[:/]|[^/]+/owa/+calendar/)");
+
+    private static final String BROWSER_AGENT = "Mozilla/5.0 (X11; Linux x86_64) Chrome/139.0.0.0 Datapunk-Lake";
+
     private final RemoteAccount account;
     private final CloseableHttpClient client;
     private final long deadline;
@@ -170,6 +176,9 @@ final class HttpSession implements AutoCloseable {
             account.requireUnencryptedAllowed();
         }
         var request = new HttpUriRequestBase(method, URI.create(url.toASCIIString()));
+        if (OUTLOOK_CALENDAR.matcher(url.toString()).lookingAt()) {
+            request.setHeader("User-Agent", BROWSER_AGENT);
+        }
         request.setHeader("Accept", "*/*");
         request.setHeader("Accept-Encoding", "gzip");
         String secret = account.settings().user() + ":" + account.settings().password();
@@ -190,6 +199,9 @@ final class HttpSession implements AutoCloseable {
         if (status == 401 && !sharesPassword(account.url(), url)) {
             throw SyncFailure.SERVER_FAILED.because("The server refers to " + url.getAuthority()
                     + ", which was not given your password. If you trust it, use its address instead.");
+        } else if (status == 401 && account.settings().password().isEmpty()) {
+            throw SyncFailure.SIGN_IN_FAILED.because(
+                    "The server asks for a password. Check that the address is still valid, or add a user name and password.");
         } else if (status == 401) {
             boolean wantsDigest = readHeader(response, "WWW-Authenticate").startsWith("Digest");
             throw SyncFailure.SIGN_IN_REFUSED.because(

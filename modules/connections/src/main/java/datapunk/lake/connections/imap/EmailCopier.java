@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.iap.ByteArray;
 import org.eclipse.angus.mail.iap.ProtocolException;
@@ -15,17 +16,28 @@ import org.eclipse.angus.mail.imap.protocol.FetchResponse;
 import org.eclipse.angus.mail.imap.protocol.INTERNALDATE;
 import org.eclipse.angus.mail.imap.protocol.RFC822SIZE;
 
-/** Copies emails of the open folder into a batch. Small emails share a round trip, and large ones come in pieces. */
+/**
+ * Copies emails of the open folder into a batch. Small emails share a round trip, and large ones come in pieces.
+ *
+ * <p>If the server refuses three emails in a row, either they are damaged or it refuses everything. One byte of another
+ * email tells which. So a server that blocks the account gets five refused commands, however many emails are left.
+ */
 final class EmailCopier {
     private static final int PIECE_BYTES = 1 << 20;
     private static final long MAX_EMAIL_BYTES = 1L << 30;
+    private static final int MAX_REFUSALS = 3;
 
     private final ImapSession session;
     private final MboxBatch batch;
     private final MailFolder folder;
     private final FolderCursor cursor;
+    private final int sampleUid;
+    private int refusals;
+    private boolean isBlocked;
 
-    EmailCopier(ImapSession session, MboxBatch batch, MailFolder folder, FolderCursor cursor) {
+    /** The sample is an email that the server is likely to deliver. */
+    EmailCopier(ImapSession session, MboxBatch batch, MailFolder folder, FolderCursor cursor, int sampleUid) {
+        this.sampleUid = sampleUid;
         this.session = session;
         this.batch = batch;
         this.folder = folder;
@@ -54,19 +66,34 @@ final class EmailCopier {
         return groups;
     }
 
+    /** Returns whether the server has turned out to refuse everything. */
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** Finds out whether the server refuses everything. */
+    void probe() throws IOException, ProtocolException {
+        refusals = 0;
+        isBlocked = session.fetch("BODY.PEEK[]<0.1>", BODY.class, sampleUid).isEmpty();
+    }
+
     /** Copies the emails that the server delivers, and marks them in the cursor. */
     void copy(int... uids) throws IOException, ProtocolException {
         String items = "INTERNALDATE " + (session.isGmail() ? "X-GM-LABELS " : "") + namePiece(0);
-        Map<Integer, FetchResponse> emails =
-                session.fetch(items, BODY.class, uids).orElse(Map.of());
+        Optional<Map<Integer, FetchResponse>> emails = session.fetch(items, BODY.class, uids);
         for (int uid : uids) {
-            FetchResponse email = emails.get(uid);
+            FetchResponse email = emails.orElse(Map.of()).get(uid);
             if (email != null) {
                 copyEmail(uid, email);
-            } else if (uids.length > 1) {
+            } else if (uids.length > 1 && !isBlocked) {
                 // A server may give up a whole command because of one email.
                 copy(uid);
             }
+        }
+        if (emails.isPresent()) {
+            refusals = 0;
+        } else if (uids.length == 1 && ++refusals == MAX_REFUSALS) {
+            probe();
         }
     }
 

@@ -23,7 +23,7 @@ import org.eclipse.angus.mail.imap.protocol.INTERNALDATE;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Fetches the emails of a folder that the lake lacks, and then counts what has become of each. */
-record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Optional<LocalDate> since) {
+final class FolderReader {
     /** Yahoo shows only this many emails of a folder, and counts no others: on its usual server, and on that for exports. */
     private static final Set<Long> WINDOWS = Set.of(10_000L, 100_000L);
 
@@ -34,6 +34,27 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
             .parseCaseInsensitive()
             .appendPattern("d-MMM-yyyy")
             .toFormatter(Locale.US);
+
+    private final ImapSession session;
+    private final MboxBatch batch;
+    private final SyncTarget target;
+    private final DailyBudget budget;
+    private final Optional<LocalDate> since;
+    private boolean wasBlocked;
+
+    FolderReader(
+            ImapSession session, MboxBatch batch, SyncTarget target, DailyBudget budget, Optional<LocalDate> since) {
+        this.session = session;
+        this.batch = batch;
+        this.target = target;
+        this.budget = budget;
+        this.since = since;
+    }
+
+    /** Returns whether the server has refused everything in any folder. */
+    boolean wasBlocked() {
+        return wasBlocked;
+    }
 
     /** Reads the open folder, except for the emails that are also in an unwanted folder. */
     FolderCount read(MailFolder folder, FolderListing listing, List<MailFolder> unwanted)
@@ -50,7 +71,11 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
                     .find(wanted, listing, unwanted);
             wanted.andNot(excluded);
         }
-        copyAll(folder, cursor, wanted);
+        if (!wanted.isEmpty()) {
+            RoaringBitmap fetched = cursor.select(Outcome.FETCHED, listing.uids());
+            int sampleUid = (fetched.isEmpty() ? wanted : fetched).last();
+            copyAll(folder, new EmailCopier(session, batch, folder, cursor, sampleUid), wanted);
+        }
         boolean hasAllArrived = cursor.selectWanted(wanted).isEmpty();
         return count(folder, cursor, hasAllArrived ? listing : dropVanished(folder, listing), excluded);
     }
@@ -80,15 +105,23 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
         }
     }
 
-    private void copyAll(MailFolder folder, FolderCursor cursor, RoaringBitmap wanted)
+    /** Once the budget is spent, it only adds up the sizes of the remaining emails. */
+    private void copyAll(MailFolder folder, EmailCopier copier, RoaringBitmap wanted)
             throws IOException, ProtocolException {
-        var copier = new EmailCopier(session, batch, folder, cursor);
         long total = wanted.getLongCardinality();
         long done = 0;
+        if (wasBlocked) {
+            copier.probe();
+        }
         for (int[] page : ImapSession.divide(wanted)) {
+            if (copier.isBlocked()) {
+                break;
+            }
             for (EmailCopier.EmailGroup group : copier.groupBySize(page)) {
-                copier.copy(group.uids());
-                done += group.uids().length;
+                if (!copier.isBlocked() && budget.admit(group.bytes())) {
+                    copier.copy(group.uids());
+                    done += group.uids().length;
+                }
                 target.reportProgress(folder.name(), done, total);
                 if (batch.isFull()) {
                     // A server may close a session that is idle during an import.
@@ -97,6 +130,7 @@ record FolderReader(ImapSession session, MboxBatch batch, SyncTarget target, Opt
                 }
             }
         }
+        wasBlocked |= copier.isBlocked();
     }
 
     /** Emails that were not delivered may have been moved or deleted meanwhile, which only a new listing reveals. */

@@ -69,7 +69,12 @@ final class ImapSession implements Closeable {
     }
 
     <T extends @Nullable Object> T run(Exchange<T> exchange) throws IOException, ProtocolException {
-        return exchange.run(open());
+        try {
+            return exchange.run(open());
+        } catch (ProtocolException e) {
+            ServerLimits.check(String.valueOf(e.getMessage()));
+            throw e;
+        }
     }
 
     /** Returns whether the server has a capability. An asterisk at the end stands for any text. */
@@ -95,6 +100,11 @@ final class ImapSession implements Closeable {
         try {
             return Optional.of(run(protocol -> {
                 List<Response> responses = List.of(protocol.command(command, null));
+                // Angus puts a BYE after the result, which may have the reason.
+                responses.stream()
+                        .filter(one -> one.isTagged() && !one.isOK())
+                        .map(Response::toString)
+                        .forEach(ServerLimits::check);
                 protocol.handleResult(responses.getLast());
                 return responses;
             }));
@@ -107,8 +117,11 @@ final class ImapSession implements Closeable {
             return Optional.empty();
         } catch (ConnectionException e) {
             // Dovecot ends the session at an email that it cannot read.
-            if (e.getResponse().isSynthetic() || ++reconnects > MAX_RECONNECTS) {
+            if (e.getResponse().isSynthetic()) {
                 throw e;
+            }
+            if (++reconnects > MAX_RECONNECTS) {
+                throw ServerLimits.explain("The server has ended the session more than " + MAX_RECONNECTS + " times.");
             }
             signedIn = null;
             return Optional.empty();

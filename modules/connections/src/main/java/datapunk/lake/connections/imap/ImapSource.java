@@ -7,12 +7,29 @@ import datapunk.lake.connections.source.RemoteSource;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import org.eclipse.angus.mail.iap.ConnectionException;
 import org.eclipse.angus.mail.iap.ProtocolException;
 
 /** Syncs a mailbox. It only sends commands that read: LIST, EXAMINE, UID SEARCH, and FETCH with BODY.PEEK. */
 public final class ImapSource implements RemoteSource {
+    /** Google allows 2,500 MB a day, which the user's mail programs share, and can then block the account for a day. */
+    private static final long GMAIL_BYTES_PER_DAY = 2_000_000_000;
+
+    private final long gmailBytesPerDay;
+    private final InstantSource clock;
+
+    /** Creates a source that keeps to Gmail's limit. */
+    public ImapSource() {
+        this(GMAIL_BYTES_PER_DAY, InstantSource.system());
+    }
+
+    ImapSource(long gmailBytesPerDay, InstantSource clock) {
+        this.gmailBytesPerDay = gmailBytesPerDay;
+        this.clock = clock;
+    }
+
     @Override
     public List<ConnectionsApi.Folder> listFolders(RemoteAccount account) throws IOException {
         try (var session = new ImapSession(account)) {
@@ -29,7 +46,8 @@ public final class ImapSource implements RemoteSource {
     @Override
     public void sync(RemoteAccount account, SyncTarget target) throws IOException {
         try (var session = new ImapSession(account)) {
-            new MailboxSync(account.settings(), session, target).run();
+            var budget = new DailyBudget(target, session.isGmail() ? gmailBytesPerDay : DailyBudget.UNLIMITED, clock);
+            new MailboxSync(account.settings(), session, target, budget).run();
         } catch (ProtocolException e) {
             throw explain(e);
         }

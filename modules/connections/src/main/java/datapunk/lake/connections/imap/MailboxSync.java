@@ -17,10 +17,12 @@ final class MailboxSync {
     private final ConnectionSettings settings;
     private final ImapSession session;
     private final SyncTarget target;
+    private final DailyBudget budget;
     private final List<FolderCount> counts = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    MailboxSync(ConnectionSettings settings, ImapSession session, SyncTarget target) {
+    MailboxSync(ConnectionSettings settings, ImapSession session, SyncTarget target, DailyBudget budget) {
+        this.budget = budget;
         this.settings = settings;
         this.session = session;
         this.target = target;
@@ -36,15 +38,22 @@ final class MailboxSync {
             problems.add("Gmail hides All Mail, so archived emails are missing. Choose “Show in IMAP” for it in"
                     + " Gmail's settings of labels, or choose the folders of this connection.");
         }
+        boolean wasBlocked;
         // Closing the batch imports its complete emails, also after a failure.
-        try (var batch = new MboxBatch(target)) {
-            readAll(new FolderReader(session, batch, target, settings.since()), chosen, unwanted);
+        try (var batch = new MboxBatch(target, budget)) {
+            var reader = new FolderReader(session, batch, target, budget, settings.since());
+            readAll(reader, chosen, unwanted);
+            wasBlocked = reader.wasBlocked();
             if (settings.folders().isEmpty()) {
                 countUnwanted(unwanted);
             }
             session.signOut();
         }
         target.reportCounts(counts);
+        if (wasBlocked) {
+            throw ServerLimits.explain(String.join(" ", problems) + " It refuses one email after another.");
+        }
+        budget.requireNothingPostponed();
         requireComplete(folders);
     }
 

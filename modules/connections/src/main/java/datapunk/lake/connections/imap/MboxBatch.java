@@ -31,6 +31,7 @@ final class MboxBatch implements Closeable {
             .withZone(ZoneOffset.UTC);
 
     private final SyncTarget target;
+    private final DailyBudget budget;
     private final Map<String, String> stored;
     private final Map<String, FolderCursor> cursors = new HashMap<>();
     private SeenEmails seen;
@@ -58,8 +59,9 @@ final class MboxBatch implements Closeable {
 
     private boolean isLineEnded;
 
-    MboxBatch(SyncTarget target) throws IOException {
+    MboxBatch(SyncTarget target, DailyBudget budget) throws IOException {
         this.target = target;
+        this.budget = budget;
         stored = new HashMap<>(target.readCursors(FOLDER_KEY));
         seen = new SeenEmails(target);
         path = target.createFile();
@@ -97,6 +99,7 @@ final class MboxBatch implements Closeable {
     /** Adds a piece of the email, and quotes the lines that could be taken for a separator. */
     void append(byte[] bytes, int start, int length) {
         fetched += length;
+        budget.spend(length);
         highBits.update(bytes, start, length);
         lowBits.update(bytes, start, length);
         ByteBuffer out = ByteBuffer.allocate(length + length / FROM.length + 2 * FROM.length);
@@ -166,6 +169,7 @@ final class MboxBatch implements Closeable {
         try (FileChannel full = file) {
             full.truncate(complete);
         }
+        budget.save();
         if (complete > 0) {
             target.importFiles(List.of(new SyncTarget.NamedFile(path, "emails.mbox")));
         }

@@ -9,6 +9,10 @@ import java.util.Locale;
 public enum SyncFailure {
     /** The user name or password is wrong. It is not tried again until the user asks. */
     SIGN_IN_REFUSED,
+    /** The server denies access without blaming the password. It is tried again hours later. */
+    SIGN_IN_FAILED,
+    /** The server says that too much was asked of it, or keeps refusing. It is left alone for hours. */
+    LIMIT_REACHED,
     /** The key that encrypted the secret is not here. */
     SECRET_NEEDED,
     /** The account may not reach this address. */

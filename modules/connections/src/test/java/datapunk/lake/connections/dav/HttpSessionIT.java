@@ -173,6 +173,30 @@ class HttpSessionIT {
         }
     }
 
+    /** Microsoft 365 serves a published calendar only to what looks like a browser (nextcloud/server, issue 54799). */
+    @Test
+    void onlyAnOutlookCalendarIsAskedAsABrowser() throws IOException {
+        String url = serve("127.0.0.1", exchange -> {
+            if (exchange.getRequestHeaders().getFirst("User-Agent").matches("Mozilla/5.0 .*Chrome/.*")) {
+                respond(CALENDAR).handle(exchange);
+            } else {
+                exchange.sendResponseHeaders(500, -1);
+            }
+        });
+        assertFails("server-failed", new IcsSource(), describe(url, true, ""));
+        new IcsSource().listFolders(describe(url.replace("/secret", "/owa/calendar/a/b/calendar.ics"), true, ""));
+    }
+
+    /** A 403 need not concern the credentials (RFC 9110, section 15.5.4). */
+    @ParameterizedTest
+    @CsvSource({"401, secret, sign-in-refused", "403, secret, sign-in-failed", "401, '', sign-in-failed"})
+    void onlyARefusedPasswordIsFinal(int status, String password, String code) throws IOException {
+        String url = serve("127.0.0.1", exchange -> exchange.sendResponseHeaders(status, -1));
+        var settings = new ConnectionSettings(
+                ConnectionSettings.Kind.ICS, "", url, password, password, true, "", List.of(), Optional.empty());
+        assertFails(code, new IcsSource(), new RemoteAccount(settings, InetAddress::isLoopbackAddress));
+    }
+
     @Test
     void redirectsSizesAndEntitiesAreLimited() throws IOException {
         assertFails("server-failed", new IcsSource(), describe(serve("127.0.0.1", redirect("/secret")), true, ""));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -25,7 +26,8 @@ class MboxBatchProperties {
                     .collect(Collectors.joining());
             byte[] bytes = email.getBytes(StandardCharsets.US_ASCII);
             var target = new RecordingTarget(folder);
-            try (var batch = new MboxBatch(target)) {
+            try (var batch =
+                    new MboxBatch(target, new DailyBudget(target, DailyBudget.UNLIMITED, InstantSource.system()))) {
                 for (int copy = 0; copy < 4; copy++) {
                     batch.beginEmail(Instant.EPOCH, List.of("Inbox"));
                     int at = 0;

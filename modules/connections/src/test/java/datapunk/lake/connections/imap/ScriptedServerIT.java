@@ -48,12 +48,6 @@ class ScriptedServerIT extends ScriptedImapTestCase {
     }
 
     @Test
-    void aBusyServerIsNotAWrongPassword() {
-        assertEquals("sign-in-refused", failWith("LOGIN", "TAG BAD LOGIN ann secret\n"));
-        assertEquals("server-failed", failWith("LOGIN", "TAG NO [UNAVAILABLE] Later\n"));
-    }
-
-    @Test
     void oversizedAndMissingResponsesAreReported() {
         server.deliver("INBOX", "a");
         assertEquals("server-failed", failWith("PEEK", "* 1 FETCH (BODY[] {2000000000}\n"));

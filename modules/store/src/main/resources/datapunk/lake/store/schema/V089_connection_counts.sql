@@ -1,5 +1,6 @@
 -- counts: how complete each folder was at the end of the last sync.
-alter table connection add column counts jsonb not null default '[]';
+-- expected_end: when a sync that is spread over several days will probably be complete.
+alter table connection add column counts jsonb not null default '[]', add column expected_end timestamptz;
 
 -- Earlier syncs did not prove that they were complete, so each connection that is not waiting for its user does so now.
 update connection set due = least(due, now())

@@ -159,7 +159,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
             if (options.json) {
                 System.out.println(result.encode());
             }
-            return "failed".equals(result.getString("state")) ? 1 : 0;
+            return result.getString("state", "").matches("failed|waiting") ? 1 : 0;
         }
     }
 
@@ -191,13 +191,17 @@ public final class ConnectionsCommand implements Callable<Integer> {
                 : "  Syncing…";
     }
 
+    private static Instant showTime(String time) {
+        return Instant.parse(time).truncatedTo(ChronoUnit.SECONDS);
+    }
+
     private static void show(Terminal out, JsonObject connection, boolean listsFolders) {
         String id = ImportIds.abbreviated(connection.getString("id"));
         out.say(Stream.of("name", "kind", "address", "state")
                 .map(connection::getString)
                 .collect(Collectors.joining("  ", id + "  ", "")));
         String synced = connection.getValue("synced") instanceof String time
-                ? "last synced at " + Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)
+                ? "last synced at " + showTime(time)
                 : "not synced yet";
         out.say("  " + TextFormat.number(connection.getLong("imports"), "import") + ", " + synced);
         CountLines.describe(connection, listsFolders).forEach(out::say);
@@ -206,6 +210,13 @@ public final class ConnectionsCommand implements Callable<Integer> {
         }
         if (connection.getValue("problem") instanceof JsonObject problem) {
             out.say("  " + problem.getString("detail"));
+        }
+        if (connection.getValue("expectedEnd") instanceof String end) {
+            out.say("  Gmail allows about 2 GB a day, so the sync will be done around " + showTime(end) + ".");
+        }
+        if (connection.getValue("next") instanceof String next
+                && connection.getString("state").matches("failed|waiting")) {
+            out.say("  The next attempt is at " + showTime(next) + ".");
         }
         if (ConnectionOptions.needsSecret(connection)) {
             out.say("  To enter the secret again: " + CommandName.with("connections change " + id));

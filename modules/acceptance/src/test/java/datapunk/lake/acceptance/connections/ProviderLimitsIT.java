@@ -1,0 +1,63 @@
+package datapunk.lake.acceptance.connections;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.acceptance.support.ConnectionClient;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.testkit.ScriptedImap;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The state of a connection whose server sets limits, and when it is synced again. */
+class ProviderLimitsIT {
+    private static long countHoursToNext(ConnectionClient client, String id) {
+        Instant next = client.find(id).orElseThrow().getInstant("next");
+        return Duration.between(Instant.now(), next).plusMinutes(30).toHours();
+    }
+
+    @Test
+    void limitsAndUnexplainedRefusalsMeanHoursOfWaiting(@TempDir Path folder) throws IOException {
+        try (var gmail = new ScriptedImap();
+                var lake = LakeUnderTest.fresh(folder)) {
+            var client = new ConnectionClient(lake.url(), lake.token());
+            gmail.offer("X-GM-EXT-1");
+            gmail.addFolder("All", "\\All");
+            gmail.deliver("All", "a");
+            var settings = JsonObject.of(
+                    "kind", "imap", "address", gmail.url(), "user", "ann", "password", "x", "allowUnencrypted", true);
+            String id = client.add(settings);
+            assertEquals("synced", client.awaitResult(id));
+
+            gmail.answer("LOGIN", "TAG NO Try later\n");
+            assertEquals("sign-in-failed", client.sync(id, false));
+            assertEquals(2, countHoursToNext(client, id));
+            assertEquals(
+                    "sign-in-refused",
+                    client.send(400, "POST", "connections/test", settings).getString("code"));
+
+            gmail.behave();
+            gmail.deliver("All", "b");
+            gmail.answer("PEEK", "TAG NO [OVERQUOTA] Account exceeded command or bandwidth limits.\n");
+            assertEquals("limit-reached", client.sync(id, false));
+            assertEquals(4, countHoursToNext(client, id));
+
+            gmail.behave();
+            lake.database().execute("update connection_cursor set value = value || '00000000' where key = 'budget'");
+            assertEquals("waiting", client.sync(id, false));
+            assertEquals("All 1 of 2", client.showCounts(id));
+            JsonObject waiting = client.find(id).orElseThrow();
+            assertTrue(countHoursToNext(client, id) >= 23);
+            assertTrue(waiting.getInstant("expectedEnd").isAfter(waiting.getInstant("next")));
+
+            lake.database().execute("delete from connection_cursor where key = 'budget'");
+            assertEquals("synced", client.sync(id, false));
+            assertEquals("All 2 of 2", client.showCounts(id));
+        }
+    }
+}
