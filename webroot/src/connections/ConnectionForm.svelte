@@ -1,8 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { type Connection, type Folder, needsSecret, type Preset, saveConnection, testConnection } from '../api/connections'
+  import { type Connection, type ConnectionSettings, type Folder, needsSecret, type Preset, saveConnection, testConnection } from '../api/connections'
   import { ApiError, errorText } from '../api/http'
   import { w } from '../words'
+  import DeviceSignIn from './DeviceSignIn.svelte'
   import SyncProblem from './SyncProblem.svelte'
 
   /** Adds a connection, or changes the given one. */
@@ -20,6 +21,9 @@
     certificate: old?.certificate ?? '',
     since: old?.since ?? '',
   })
+  const client = $state({ clientId: old?.oauth?.clientId ?? '', tenant: old?.oauth?.tenant ?? '' })
+  let usesOauth = $state(!!old?.oauth)
+  let signIn: DeviceSignIn
   /** Undefined while the default folders are synced, which includes those created later. */
   let chosen = $state.raw(old?.folders.length ? old.folders : undefined)
   let found = $state.raw<Folder[]>()
@@ -33,31 +37,50 @@
   const checked = $derived(chosen ?? found?.filter((f) => f.byDefault).map((f) => f.id) ?? [])
   /** A chosen folder that the server no longer has is listed too, so that it can be deselected. */
   const folders = $derived([...(found ?? []), ...checked.filter((id) => !found?.some((f) => f.id === id)).map((id) => ({ id, name: id }))])
-  const settings = $derived({ ...form, since: (form.kind === 'imap' && form.since) || null, folders: chosen ?? [] })
+  const settings = $derived({ ...form, since: (form.kind === 'imap' && form.since) || null, folders: chosen ?? [], oauth: usesOauth ? { ...client } : null, password: usesOauth ? '' : form.password })
+  /** A sign-in holds only for this server and this registration. The stored one also holds only for its user. */
+  const route = $derived(JSON.stringify([form.address, form.certificate, form.allowUnencrypted, usesOauth, client]))
+  let signedIn = $state.raw(untrack(() => (keepsSecret && usesOauth ? { route, ticket: '' } : undefined)))
+  const ticket = $derived(signedIn?.route === route && (signedIn.ticket || form.user === old?.user) ? signedIn.ticket : undefined)
+  const needsSignIn = $derived(usesOauth && ticket === undefined)
 
   function chooseServer(address: string) {
     form.address = address
+    usesOauth = !!preset?.needsOauth
     found = chosen = problem = undefined
   }
 
-  async function run(work: () => Promise<unknown>) {
+  async function signInAndRun(work: (settings: ConnectionSettings) => Promise<unknown>) {
+    const given = { route, settings, ticket: usesOauth ? ticket : '' }
+    given.ticket ??= await signIn.run(settings)
+    if (given.ticket === undefined) return
+    if (usesOauth) signedIn = { route: given.route, ticket: given.ticket }
+    await work({ ...given.settings, ticket: given.ticket })
+  }
+
+  async function run(work: (settings: ConnectionSettings) => Promise<unknown>) {
     if (busy || !element.reportValidity()) return
     ;[busy, problem] = [true, undefined]
-    await work().catch((e: unknown) => (problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }))
+    await signInAndRun(work).catch((e: unknown) => (problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }))
+    if (problem?.code === 'sign-in-expired') signedIn = undefined
     busy = false
   }
 
-  const test = () => run(async () => (found = await testConnection({ ...settings, folders: [] }, old?.id)))
+  const test = () => run(async (given) => (found = await testConnection({ ...given, folders: [] }, old?.id)))
 
   function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    void run(() => saveConnection(settings, old?.id).then(onclose))
+    void run((given) => saveConnection(given, old?.id).then(onclose))
   }
 </script>
 
 {#snippet credentials()}
   <label>{s.user}<input class="input" bind:value={form.user} required={!isIcs} autocapitalize="off" /></label>
-  <label>{s.password}<input class="input" type="password" bind:value={form.password} required={!isIcs && !keepsSecret} placeholder={keepsSecret ? s.unchanged : ''} autocomplete="new-password" /></label>
+  {#if usesOauth}
+    <label>{s.clientId}<input class="input" bind:value={client.clientId} required autocapitalize="off" /></label>
+  {:else}
+    <label>{s.password}<input class="input" type="password" bind:value={form.password} required={!isIcs && !keepsSecret} placeholder={keepsSecret ? s.unchanged : ''} autocomplete="new-password" /></label>
+  {/if}
 {/snippet}
 
 <form bind:this={element} {onsubmit} autocomplete="off" spellcheck="false" data-testid="connection-form">
@@ -71,7 +94,10 @@
   <p class="dim small">{isIcs ? s.icsHint : form.kind === 'imap' ? s.imapHint : s.davHint}</p>
   {#if !isIcs}
     {@render credentials()}
-    <p class="dim small">{s.passwordHint} {#if preset?.help}<a class="link" href={preset.help} target="_blank" rel="noreferrer">{s.help(preset.name)}</a>{/if}</p>
+    <p class="dim small">{usesOauth ? s.oauthHint : s.passwordHint} {#if preset?.help}<a class="link" href={preset.help} target="_blank" rel="noreferrer">{preset.needsOauth ? s.oauthHelp : s.help(preset.name)}</a>{/if}</p>
+    {#if usesOauth && !needsSignIn}
+      <p>{s.signedIn} <button class="link" type="button" onclick={() => (signedIn = undefined)}>{s.forgetSignIn}</button></p>
+    {/if}
   {/if}
   {#if form.kind === 'imap'}
     <label>{s.since}<input class="input" type="date" bind:value={form.since} /></label>
@@ -81,6 +107,8 @@
   <details open={old?.kind === 'ics' && !!old.user}>
     <summary class="link">{s.more}</summary>
     {#if isIcs}{@render credentials()}{/if}
+    {#if form.kind === 'imap'}<label class="check"><input type="checkbox" bind:checked={usesOauth} />{s.useOauth}</label>{/if}
+    {#if usesOauth}<label>{s.tenant}<input class="input" bind:value={client.tenant} placeholder="common" autocapitalize="off" /></label>{/if}
     <label>{s.certificate}<textarea class="input" rows="3" bind:value={form.certificate}></textarea></label>
     <label class="check"><input type="checkbox" bind:checked={form.allowUnencrypted} />{s.unencrypted}</label>
   </details>
@@ -94,10 +122,11 @@
     </fieldset>
   {/if}
   <div role="status">
-    {#if busy}{s.contacting}{:else if problem}<SyncProblem {...problem} />{:else if chosen?.length === 0}{s.noFolder}{:else if found}{s.works}{/if}
+    <DeviceSignIn bind:this={signIn} />
+    {#if busy}{needsSignIn ? s.awaitingSignIn : s.contacting}{:else if problem}<SyncProblem {...problem} />{:else if chosen?.length === 0}{s.noFolder}{:else if found}{s.works}{/if}
   </div>
   <p class="actions">
-    <button class="button primary" disabled={chosen?.length === 0}>{old ? s.save : s.connect}</button>
+    <button class="button primary" disabled={chosen?.length === 0}>{needsSignIn ? s.signIn : old ? s.save : s.connect}</button>
     <button class="button" type="button" onclick={test}>{isIcs ? s.test : s.testAndChoose}</button>
     <button class="button plain" type="button" onclick={onclose}>{w.cancel}</button>
   </p>

@@ -51,7 +51,7 @@
   {#if c.state !== 'removing'}
     <p class="links">
       {#if !isRemoved}
-        <button class="link" bind:this={changeButton} aria-expanded={isChanging} onclick={() => (isChanging = !isChanging)}>{!needsSecret(c) ? s.change : c.kind === 'ics' ? s.enterAddress : s.enterPassword}</button>
+        <button class="link" bind:this={changeButton} aria-expanded={isChanging} onclick={() => (isChanging = !isChanging)}>{!needsSecret(c) ? s.change : c.oauth ? s.signInAgain : c.kind === 'ics' ? s.enterAddress : s.enterPassword}</button>
         <button class="link" onclick={() => run(pauseConnection(c.id, !isPaused))}>{isPaused ? s.resume : s.pause}</button>
         {#if !isPaused}
           <button class="link" onclick={() => run(syncConnection(c.id, false))}>{s.sync}</button>

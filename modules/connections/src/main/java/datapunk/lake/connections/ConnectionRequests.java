@@ -3,8 +3,10 @@ package datapunk.lake.connections;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.connections.ConnectionSettings;
+import datapunk.lake.bus.connections.ConnectionSettings.OAuthClient;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.connections.oauth.TokenStore;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Statements;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /** Carries out what users ask of their connections. Blocks. Thread-safe. */
 final class ConnectionRequests {
@@ -39,20 +42,35 @@ final class ConnectionRequests {
     }
 
     ConnectionsApi.Folders test(ConnectionsApi.Draft draft) {
-        return new ConnectionsApi.Folders(listFolders(draft.owner(), completeSettings(draft)));
+        ConnectionSettings settings = completeSettings(draft);
+        return new ConnectionsApi.Folders(listFolders(draft.owner(), settings, openTokens(draft, settings)));
+    }
+
+    ConnectionsApi.SignIn signIn(ConnectionsApi.SignInStep step) {
+        ConnectionSettings settings = SettingsValidator.complete(step.settings(), Optional.empty());
+        if (settings.oauth().isEmpty()) {
+            throw SettingsValidator.refuse("Only a connection with OAuth signs in this way.");
+        }
+        var tickets = new SignInTickets(table.cipher(), step.owner(), settings);
+        return contact(step.owner(), () -> sources.signIn(tickets, step.ticket()));
     }
 
     ConnectionStatus save(ConnectionsApi.Draft draft) {
         Owner owner = draft.owner();
         ConnectionSettings settings = completeSettings(draft);
         var missing = new ArrayList<>(settings.folders());
-        listFolders(owner, settings).forEach(folder -> missing.remove(folder.id()));
+        Optional<TokenStore> tokens = openTokens(draft, settings);
+        listFolders(owner, settings, tokens).forEach(folder -> missing.remove(folder.id()));
         if (!missing.isEmpty()) {
             throw SyncFailure.FOLDER_MISSING.because(
                     "The server has no folder “" + missing.getFirst() + "”. Test the connection to list its folders.");
         }
         UUID id = draft.id().orElseGet(UUID::randomUUID);
-        String secret = table.cipher().encrypt(id, settings);
+        String secret = table.cipher()
+                .encrypt(
+                        id,
+                        tokens.map(store -> settings.withPassword(store.read().encode()))
+                                .orElse(settings));
         return table.write(sql -> {
             sql.execute("lock_account", owner.shard());
             if (draft.id().isEmpty()) {
@@ -72,6 +90,8 @@ final class ConnectionRequests {
                     settings.certificate(),
                     settings.folders().toArray(String[]::new),
                     settings.since(),
+                    settings.oauth().map(OAuthClient::clientId).orElse(""),
+                    settings.oauth().map(OAuthClient::tenant).orElse(""),
                     secret,
                     table.cipher().readKeyId());
             return findExisting(sql, owner, id).status();
@@ -120,14 +140,37 @@ final class ConnectionRequests {
                 draft.settings(), stored.map(one -> table.cipher().decrypt(one).orElseGet(one::withoutSecrets)));
     }
 
-    private List<ConnectionsApi.Folder> listFolders(Owner owner, ConnectionSettings settings) {
+    /** With OAuth, the tokens are those of a new sign-in, or else those that the connection may keep. */
+    private Optional<TokenStore> openTokens(ConnectionsApi.Draft draft, ConnectionSettings settings) {
+        if (settings.oauth().isEmpty()) {
+            if (!draft.ticket().isEmpty()) {
+                throw SettingsValidator.refuse("Only a connection with OAuth takes the ticket of a sign-in.");
+            }
+            return Optional.empty();
+        }
+        if (!draft.ticket().isEmpty()) {
+            return Optional.of(
+                    TokenStore.hold(new SignInTickets(table.cipher(), draft.owner(), settings).redeem(draft.ticket())));
+        }
+        if (settings.password().isEmpty()) {
+            throw SettingsValidator.refuse("Sign in with Microsoft first.");
+        }
+        return Optional.of(new StoredTokens(table, draft.owner(), draft.id().orElseThrow(), settings));
+    }
+
+    private List<ConnectionsApi.Folder> listFolders(
+            Owner owner, ConnectionSettings settings, Optional<TokenStore> tokens) {
+        return contact(owner, () -> sources.listFolders(owner, settings, tokens));
+    }
+
+    private <T> T contact(Owner owner, Supplier<T> request) {
         Semaphore permits = tests.computeIfAbsent(owner, _ -> new Semaphore(TESTS_AT_ONCE));
         if (!permits.tryAcquire()) {
             throw Fault.user("too-many-connections", "Two connections are being tested. Wait for their results.")
                     .exception();
         }
         try {
-            return sources.listFolders(owner, settings);
+            return request.get();
         } finally {
             permits.release();
         }

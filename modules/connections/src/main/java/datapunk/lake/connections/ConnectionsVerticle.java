@@ -36,6 +36,7 @@ final class ConnectionsVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(ConnectionsApi.LIST, asked -> runBlocking(() -> requests.list(asked)));
         bus.answer(ConnectionsApi.TEST, asked -> runBlocking(() -> requests.test(asked)));
+        bus.answer(ConnectionsApi.SIGN_IN, asked -> runBlocking(() -> requests.signIn(asked)));
         bus.answer(ConnectionsApi.SAVE, asked -> change(() -> requests.save(asked)));
         bus.answer(ConnectionsApi.PAUSE, asked -> change(() -> requests.pause(asked)));
         bus.answer(ConnectionsApi.SYNC, asked -> change(() -> requests.startSync(asked)));

@@ -8,6 +8,9 @@ import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.connections.dav.DavSource;
 import datapunk.lake.connections.dav.IcsSource;
 import datapunk.lake.connections.imap.ImapSource;
+import datapunk.lake.connections.oauth.MicrosoftAuthority;
+import datapunk.lake.connections.oauth.RefreshedTokens;
+import datapunk.lake.connections.oauth.TokenStore;
 import datapunk.lake.connections.source.RemoteAccount;
 import datapunk.lake.connections.source.RemoteSource;
 import datapunk.lake.connections.source.SyncFailure;
@@ -15,12 +18,14 @@ import datapunk.lake.connections.source.SyncTarget;
 import datapunk.lake.edge.outbound.OutboundAddresses;
 import datapunk.lake.model.Owner;
 import java.io.IOException;
-import java.net.UnknownHostException;
+import java.net.InetAddress;
+import java.net.URI;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import javax.net.ssl.SSLException;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Calls the protocol of a connection under its owner's address rules, and explains its failures without secrets. */
 final class RemoteSources {
@@ -35,13 +40,14 @@ final class RemoteSources {
     }
 
     private interface Request<T> {
-        T send(RemoteSource source, RemoteAccount account) throws IOException;
+        T send() throws IOException;
     }
 
     /** A test has no next attempt, so it does not tell apart the failures that differ only in when that is. */
-    List<ConnectionsApi.Folder> listFolders(Owner owner, ConnectionSettings settings) {
+    List<ConnectionsApi.Folder> listFolders(Owner owner, ConnectionSettings settings, Optional<TokenStore> tokens) {
+        RemoteAccount account = open(owner, settings, tokens);
         try {
-            return call(owner, settings, RemoteSource::listFolders);
+            return call(account.url(), settings, () -> find(settings).listFolders(account));
         } catch (FaultException e) {
             if (e.fault().code().equals(SyncFailure.SIGN_IN_FAILED.code())) {
                 throw SyncFailure.SIGN_IN_REFUSED.because(e.fault().detail());
@@ -52,29 +58,35 @@ final class RemoteSources {
         }
     }
 
-    void sync(Owner owner, ConnectionSettings settings, SyncTarget target) {
-        call(owner, settings, (source, account) -> {
-            source.sync(account, target);
+    void sync(Owner owner, ConnectionSettings settings, Optional<TokenStore> tokens, SyncTarget target) {
+        RemoteAccount account = open(owner, settings, tokens);
+        call(account.url(), settings, () -> {
+            find(settings).sync(account, target);
             return Done.DONE;
         });
     }
 
-    private <T> T call(Owner owner, ConnectionSettings settings, Request<T> request) {
-        var account = new RemoteAccount(
-                settings, address -> OutboundAddresses.allows(address, owner.equals(Owner.ADMINISTRATOR)));
-        String host = account.url().getHost();
+    ConnectionsApi.SignIn signIn(SignInTickets tickets, String ticket) {
+        return tickets.advance(
+                new MicrosoftAuthority(open(tickets.owner(), tickets.settings(), Optional.empty())), ticket);
+    }
+
+    private RemoteSource find(ConnectionSettings settings) {
+        return Objects.requireNonNull(sources.get(settings.kind()));
+    }
+
+    private static RemoteAccount open(Owner owner, ConnectionSettings settings, Optional<TokenStore> tokens) {
+        Predicate<InetAddress> allowed =
+                address -> OutboundAddresses.allows(address, owner.equals(Owner.ADMINISTRATOR));
+        var authority = new MicrosoftAuthority(new RemoteAccount(settings, allowed));
+        return new RemoteAccount(settings, allowed, tokens.map(store -> new RefreshedTokens(authority, store)));
+    }
+
+    private static <T> T call(URI url, ConnectionSettings settings, Request<T> request) {
         try {
-            return request.send(Objects.requireNonNull(sources.get(settings.kind())), account);
-        } catch (UnknownHostException _) {
-            throw SyncFailure.HOST_UNKNOWN.because(
-                    "The host " + host + " was not found. Check its spelling and the network.");
-        } catch (SSLException _) {
-            throw SyncFailure.TLS_FAILED.because(
-                    "No secure connection to " + host
-                            + " could be made. Check the port, and that its certificate is valid for this name. For a private server, add its certificate.");
-        } catch (IOException _) {
-            throw SyncFailure.SERVER_UNREACHABLE.because("The server " + host
-                    + " does not answer, or has closed the connection. Check the address, the port and the network.");
+            return request.send();
+        } catch (IOException e) {
+            throw SyncFailure.explainNetwork(url, e);
         } catch (FaultException e) {
             for (SyncFailure quoting : List.of(SyncFailure.SERVER_FAILED, SyncFailure.LIMIT_REACHED)) {
                 if (e.fault().code().equals(quoting.code())) {

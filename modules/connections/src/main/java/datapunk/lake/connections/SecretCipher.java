@@ -24,9 +24,10 @@ import javax.crypto.spec.SecretKeySpec;
 /** Encrypts addresses and passwords with AES-GCM. It reads the key for each use, so a copied key needs no restart. */
 record SecretCipher(Path keyFile) {
     static final String KEY_MISSING =
-            "The key that protects this connection's secret is missing, as it is after a restore or a move. Enter the password or calendar address again.";
+            "The key that protects this connection's secret is missing, as it is after a restore or a move. Enter the password or calendar address again, or sign in again.";
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Returns a name for the key that reveals nothing about it, or an empty text if there is no usable key. */
@@ -38,8 +39,12 @@ record SecretCipher(Path keyFile) {
         }
     }
 
-    /** Returns the nonce and the ciphertext in Base64. */
     String encrypt(UUID id, ConnectionSettings settings) {
+        return seal(id, JsonArray.of(settings.address(), settings.password()));
+    }
+
+    /** Returns the nonce and the ciphertext in Base64. Only the same ID opens them. */
+    String seal(UUID id, JsonArray content) {
         try {
             if (!Files.exists(keyFile)) {
                 createKey();
@@ -47,9 +52,7 @@ record SecretCipher(Path keyFile) {
             byte[] nonce = new byte[NONCE_BYTES];
             RANDOM.nextBytes(nonce);
             byte[] sealed = createCipher(Cipher.ENCRYPT_MODE, nonce, id)
-                    .doFinal(JsonArray.of(settings.address(), settings.password())
-                            .toBuffer()
-                            .getBytes());
+                    .doFinal(content.toBuffer().getBytes());
             return Base64.getEncoder()
                     .encodeToString(Buffer.buffer(nonce).appendBytes(sealed).getBytes());
         } catch (IOException | GeneralSecurityException _) {
@@ -60,23 +63,30 @@ record SecretCipher(Path keyFile) {
 
     /** Returns the settings of a connection with their secrets, unless they were encrypted with another key. */
     Optional<ConnectionSettings> decrypt(StoredConnection stored) {
+        return open(stored.id(), stored.secret())
+                .map(secrets -> stored.withSecrets(secrets.getString(0), secrets.getString(1)));
+    }
 
-        byte[] sealed = Base64.getMimeDecoder().decode(stored.secret());
-        if (sealed.length < NONCE_BYTES) {
-            return Optional.empty();
-        }
+    /** Returns what was sealed, unless it is damaged or was sealed with another key or ID. */
+    Optional<JsonArray> open(UUID id, String text) {
         try {
-            var secrets = new JsonArray(Buffer.buffer(createCipher(Cipher.DECRYPT_MODE, sealed, stored.id())
-                    .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES)));
-            return Optional.of(stored.withSecrets(secrets.getString(0), secrets.getString(1)));
-        } catch (IOException | GeneralSecurityException _) {
+            byte[] sealed = Base64.getMimeDecoder().decode(text);
+            if (sealed.length < NONCE_BYTES + TAG_BYTES) {
+                return Optional.empty();
+            }
+            return Optional.of(new JsonArray(Buffer.buffer(createCipher(Cipher.DECRYPT_MODE, sealed, id)
+                    .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES))));
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
     private Cipher createCipher(int mode, byte[] nonce, UUID id) throws IOException, GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(readKey(), "AES"), new GCMParameterSpec(128, nonce, 0, NONCE_BYTES));
+        cipher.init(
+                mode,
+                new SecretKeySpec(readKey(), "AES"),
+                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(id.toString().getBytes(StandardCharsets.US_ASCII));
         return cipher;
     }

@@ -1,8 +1,10 @@
 package datapunk.lake.connections;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionSettings.Kind;
+import datapunk.lake.bus.connections.ConnectionSettings.OAuthClient;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.LocalDate;
@@ -30,29 +32,49 @@ final class SettingsValidator {
                         ? stored.map(ConnectionSettings::address).orElse("")
                         : given.address().strip());
         String user = given.user().strip();
-        String certificate = given.certificate().strip();
-        // Whoever has a session must not be able to send the stored password elsewhere.
-        Optional<ConnectionSettings> sameServer =
-                stored.filter(old -> old.address().equals(url.toString())
-                        && old.user().equals(user)
-                        && old.certificate().equals(certificate)
-                        && (old.allowUnencrypted() || !given.allowUnencrypted()));
-        String password = given.password().isEmpty()
-                ? sameServer.map(ConnectionSettings::password).orElse("")
-                : given.password();
-        require(!user.isEmpty() || (kind == Kind.ICS && password.isEmpty()), "Enter the user name.");
-        require(user.isEmpty() || !password.isEmpty(), "Enter the password.");
         String defaultName = kind == Kind.IMAP && user.contains("@") ? user : url.getHost();
-        return new ConnectionSettings(
+        var settings = new ConnectionSettings(
                 kind,
                 given.name().isBlank() ? defaultName : given.name().strip(),
                 url.toString(),
                 user,
-                password,
+                given.password(),
                 given.allowUnencrypted(),
-                certificate,
+                given.certificate().strip(),
                 given.folders().stream().distinct().toList(),
-                given.since());
+                given.since(),
+                given.oauth().map(client -> completeClient(client, given)));
+        String password = given.password().isEmpty()
+                ? stored.filter(old -> mayKeepSecret(old, settings))
+                        .map(ConnectionSettings::password)
+                        .orElse("")
+                : given.password();
+        require(!user.isEmpty() || (kind == Kind.ICS && password.isEmpty()), "Enter the user name.");
+        require(user.isEmpty() || !password.isEmpty() || settings.oauth().isPresent(), "Enter the password.");
+        return settings.withPassword(password);
+    }
+
+    /** Whoever has a session must not be able to send the stored password or tokens elsewhere. */
+    static boolean mayKeepSecret(ConnectionSettings old, ConnectionSettings changed) {
+        return old.address().equals(changed.address())
+                && old.user().equals(changed.user())
+                && old.certificate().equals(changed.certificate())
+                && old.oauth().equals(changed.oauth())
+                && (old.allowUnencrypted() || !changed.allowUnencrypted());
+    }
+
+    private static OAuthClient completeClient(OAuthClient client, ConnectionSettings given) {
+        require(given.kind() == Kind.IMAP, "Only email can use OAuth.");
+        require(given.password().isEmpty(), "A connection with OAuth has no password.");
+        String id = client.clientId().strip();
+        require(id.matches("[\\w.-]{1,200}"), "Enter the client ID of your registration with Microsoft.");
+        String tenant = client.tenant().isBlank() ? "common" : client.tenant().strip();
+        checkLine("tenant", tenant, MAX_NAME);
+        boolean isAddress = tenant.matches("https?://[^?#]+");
+        require(
+                isAddress || tenant.matches("\\w[\\w.-]*"),
+                "The tenant must be the name or ID of a directory, or the address of its authority.");
+        return new OAuthClient(id, isAddress ? parseAddress(Kind.ICS, tenant).toString() : tenant);
     }
 
     /** Returns the part of an address that is not a secret. */
@@ -110,13 +132,17 @@ final class SettingsValidator {
             require(!isImap || (url.getRawPath().length() <= 1 && url.getRawQuery() == null), advice);
             return url;
         } catch (URISyntaxException _) {
-            throw Fault.user("connection-invalid", advice).exception();
+            throw refuse(advice);
         }
     }
 
     private static void require(boolean condition, String message) {
         if (!condition) {
-            throw Fault.user("connection-invalid", message).exception();
+            throw refuse(message);
         }
+    }
+
+    static FaultException refuse(String message) {
+        return Fault.user("connection-invalid", message).exception();
     }
 }

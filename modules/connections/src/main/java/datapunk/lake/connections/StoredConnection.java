@@ -35,7 +35,8 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                 status.allowUnencrypted(),
                 status.certificate(),
                 status.folders(),
-                status.since());
+                status.since(),
+                status.oauth());
     }
 
     ConnectionSettings withoutSecrets() {
@@ -47,6 +48,7 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
         String code = row.getString("problem_code");
         String detail =
                 SyncFailure.SECRET_NEEDED.code().equals(code) ? SecretCipher.KEY_MISSING : row.getString("problem");
+        String clientId = row.getString("oauth_client");
         var status = new ConnectionStatus(
                 row.getObject("id", UUID.class),
                 Kind.valueOf(row.getString("kind")),
@@ -67,7 +69,10 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                 Optional.ofNullable(code).map(known -> new ConnectionStatus.Problem(known, detail)),
                 row.getLong("imports"),
                 StoredCounts.decode(row.getString("counts")),
-                readTime(row, "expected_end"));
+                readTime(row, "expected_end"),
+                clientId.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new ConnectionSettings.OAuthClient(clientId, row.getString("oauth_tenant"))));
         return new StoredConnection(
                 new Owner(row.getInt("shard_key")),
                 status,

@@ -2,8 +2,10 @@ package datapunk.lake.connections;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.bus.connections.FolderCount;
+import datapunk.lake.connections.oauth.TokenStore;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncPostponedException;
 import datapunk.lake.connections.source.SyncTarget;
@@ -88,12 +90,12 @@ final class SyncRun implements SyncTarget {
                 return writeIfCurrent("removed", shard, connection.id());
             }
             imports.awaitUnfinished();
-            sources.sync(
-                    connection.owner(),
-                    table.cipher()
-                            .decrypt(connection)
-                            .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING)),
-                    this);
+            ConnectionSettings settings = table.cipher()
+                    .decrypt(connection)
+                    .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING));
+            Optional<TokenStore> tokens =
+                    settings.oauth().map(_ -> new StoredTokens(table, connection.owner(), connection.id(), settings));
+            sources.sync(connection.owner(), settings, tokens, this);
         } catch (SyncPostponedException e) {
             return writeIfCurrent(
                     "postponed", e.resume().toString(), e.expectedEnd().toString(), counts, shard, connection.id());

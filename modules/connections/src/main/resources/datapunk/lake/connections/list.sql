@@ -1,6 +1,7 @@
 -- Another host may have the key, so each process decides for itself whether the secret is needed.
 select shard_key, id, kind, name, address, user_name, allow_unencrypted, certificate, folders, since, revision, epoch,
        coalesce(encode(secret, 'base64'), '') as secret, synced, problem, counts, expected_end,
+       oauth_client, oauth_tenant,
        case when mode <> 'ACTIVE' then mode
             when k.missing then 'FAILED'
             when due <= now() then 'SYNCING'

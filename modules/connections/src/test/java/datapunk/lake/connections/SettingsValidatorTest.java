@@ -54,6 +54,50 @@ class SettingsValidatorTest {
         assertFalse(fault.detail().contains("secret"));
     }
 
+    private static ConnectionSettings describeOauth(String clientId, String tenant, String password) {
+        var client = new ConnectionSettings.OAuthClient(clientId, tenant);
+        return new ConnectionSettings(
+                Kind.IMAP,
+                "",
+                "imaps://mail.example",
+                "ann",
+                password,
+                false,
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.of(client));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', ''",
+        "a b, '', ''",
+        "a, ../other, ''",
+        "a, ftp://login.example, ''",
+        "a, https://u:p@login.example, ''",
+        "a, '', password"
+    })
+    void refusesAnUnusableRegistration(String clientId, String tenant, String password) {
+        assertThrows(
+                FaultException.class,
+                () -> SettingsValidator.complete(describeOauth(clientId, tenant, password), Optional.empty()));
+    }
+
+    @Test
+    void keepsTokensOnlyForTheSameRegistrationAndNeverAsAPassword() {
+        var stored = Optional.of(describeOauth("a", "common", "tokens"));
+        assertEquals(
+                "tokens",
+                SettingsValidator.complete(describeOauth(" a ", "", ""), stored).password());
+        assertEquals(
+                "",
+                SettingsValidator.complete(describeOauth("a", "https://other.example", ""), stored)
+                        .password());
+        assertThrows(
+                FaultException.class, () -> SettingsValidator.complete(describe(Kind.IMAP, "", "", false), stored));
+    }
+
     @Test
     void keepsAPasswordOnlyForTheSameWayToTheServer() {
         var stored = Optional.of(describe(Kind.IMAP, "imap://mail.example", " x ", false));

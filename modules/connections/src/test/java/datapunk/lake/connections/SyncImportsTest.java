@@ -46,6 +46,7 @@ class SyncImportsTest {
                 Optional.empty(),
                 0,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         try (var imports = new SyncImports(
                 new StoredConnection(member, status, "", 0, 0),

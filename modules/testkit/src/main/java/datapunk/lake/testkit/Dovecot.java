@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,14 +71,16 @@ service imap-login {
     private final AtomicLong delivered = new AtomicLong(1_000_000_000);
     private final Process process;
 
-    /** Starts a server, with further lines for its configuration. */
+    /** Starts a server, with further lines for its configuration, in which FOLDER stands for its own. */
     public Dovecot(String... settings) throws IOException {
         Files.writeString(folder.resolve("passwords"), "all:" + PASSWORD + "::::::\n");
         String group = Shell.run(List.of("id", "-gn", USER)).output().strip();
         Path file = Files.writeString(
                 folder.resolve("dovecot.conf"),
-                CONFIGURATION.formatted(folder, USER, group, port, tlsPort) + String.join("\n", settings) + "\n");
+                CONFIGURATION.formatted(folder, USER, group, port, tlsPort)
+                        + String.join("\n", settings).replace("FOLDER", folder.toString()) + "\n");
         createFolder(folder.resolve("mail"));
+        writeTokenKey();
         handOver(folder);
         handOver(folder.resolve("passwords"));
         process = new ProcessBuilder("/usr/sbin/dovecot", "-F", "-c", file.toString())
@@ -90,6 +93,24 @@ service imap-login {
             }
             LockSupport.parkNanos(5_000_000);
         }
+    }
+
+    /** Starts a server that also accepts, by XOAUTH2, the access tokens of a {@link MockAuthority}. */
+    public static Dovecot acceptTokens() throws IOException {
+        return new Dovecot(
+                "auth_mechanisms = plain xoauth2",
+                "passdb {\ndriver = oauth2\nmechanisms = xoauth2\nargs = FOLDER/oauth2.conf\n}");
+    }
+
+    /** With a local key, Dovecot checks a token without asking its issuer. */
+    private void writeTokenKey() throws IOException {
+        Path key = folder.resolve("keys/default/HS256/default");
+        createFolder(folder.resolve("keys/default/HS256"));
+        handOver(Files.write(key, Base64.getEncoder().encode(MockAuthority.KEY)));
+        handOver(Files.writeString(
+                folder.resolve("oauth2.conf"),
+                "introspection_mode = local\nusername_attribute = sub\nlocal_validation_key_dict = fs:posix:prefix="
+                        + folder + "/keys/\n"));
     }
 
     /** Returns the port that offers STARTTLS. */

@@ -3033,8 +3033,8 @@ paths:
       x-access: member
       summary: Sign in to a server and list its folders, without storing anything.
       description: |
-        Fails with `connection-invalid`, `sign-in-refused`, `secret-needed`, `tls-required` or `folder-missing` (400),
-        `address-forbidden` (403), or `host-unknown`, `server-unreachable`, `tls-failed` or `server-failed` (502).
+        Fails with `connection-invalid`, `sign-in-refused`, `sign-in-expired`, `secret-needed`, `tls-required` or
+        `folder-missing` (400), `address-forbidden` (403), or `host-unknown`, `server-unreachable`, `tls-failed` or `server-failed` (502).
       requestBody:
         required: true
         content:
@@ -3046,6 +3046,28 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ConnectionFolders'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/connections/sign-in:
+    post:
+      tags: [connections]
+      operationId: signInForConnection
+      x-access: member
+      summary: Start or continue a sign-in with Microsoft, without storing anything.
+      description: |
+        Send the settings with `oauth`, and show the `address` and `code` to the user. Repeat the request with the
+        latest `ticket` after `interval` seconds until it is `done`. Then test, add or change the connection with that
+        ticket, which is valid for 30 minutes and only for the same server and registration. Fails as a test does.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConnectionSettings'}
+      responses:
+        '200':
+          description: How far the sign-in is.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConnectionSignIn'}
         default: {$ref: '#/components/responses/Problem'}
   /api/connections/{id}:
     put:
@@ -8119,6 +8141,24 @@ components:
         certificate: {type: string, description: PEM certificates that are trusted instead of the public authorities.}
         folders: {type: array, items: {type: string}, description: 'IDs from a test. Without any, the default folders are synced.'}
         since: {type: [string, 'null'], format: date, description: The first day of the emails that are fetched.}
+        oauth: {$ref: '#/components/schemas/OAuthClient'}
+        ticket: {type: string, description: 'From a sign-in, in place of a password. Without it, an existing connection keeps its tokens, unless the way to its server changes.'}
+    OAuthClient:
+      type: [object, 'null']
+      description: Your own registration with Microsoft, by which a mailbox is opened with OAuth instead of a password.
+      required: [clientId]
+      properties:
+        clientId: {type: string}
+        tenant: {type: string, default: common, description: 'The name or ID of a directory, or the whole address of an authority.'}
+    ConnectionSignIn:
+      type: object
+      required: [ticket, done, address, code, interval]
+      properties:
+        ticket: {type: string, description: The encrypted state of the sign-in. Treat it as a secret.}
+        done: {type: boolean}
+        address: {type: string, description: Where the user enters the code. Empty once it is done.}
+        code: {type: string}
+        interval: {type: integer, description: The seconds to wait before the next request.}
     ConnectionFolders:
       type: object
       required: [folders]
@@ -8134,7 +8174,7 @@ components:
               byDefault: {type: boolean, description: Whether it is synced if no folders are chosen.}
     Connection:
       type: object
-      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports, counts, expectedEnd]
+      required: [id, kind, name, address, user, allowUnencrypted, certificate, folders, since, state, progress, synced, next, problem, imports, counts, expectedEnd, oauth]
       properties:
         id: {type: string, format: uuid}
         kind: {$ref: '#/components/schemas/ConnectionKind'}
@@ -8172,6 +8212,7 @@ components:
           description: How complete each folder was at the end of the last sync. Empty if that did not get so far.
           items: {$ref: '#/components/schemas/FolderCount'}
         expectedEnd: {type: [string, 'null'], format: date-time, description: When a sync that is spread over several days will probably be complete.}
+        oauth: {$ref: '#/components/schemas/OAuthClient'}
     FolderCount:
       type: object
       required: [folder, total, fetched, leftOut, missing, mayHideOlder]
@@ -8201,13 +8242,14 @@ components:
           type: array
           items:
             type: object
-            required: [id, name, kind, address, help]
+            required: [id, name, kind, address, help, needsOauth]
             properties:
               id: {type: string, description: A provider has one ID for all kinds.}
               name: {type: string}
               kind: {$ref: '#/components/schemas/ConnectionKind'}
               address: {type: string}
-              help: {type: string, description: The URL of the provider's page about app passwords.}
+              help: {type: string, description: 'The URL of the provider''s page about app passwords, or about registrations.'}
+              needsOauth: {type: boolean}
     ImmichResults:
       type: object
       required: [state, subject, results]

@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.testkit.Dovecot;
+import datapunk.lake.testkit.MockAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -66,6 +68,51 @@ class ConnectionsPageIT extends BrowserTestCase {
             row.getByTestId("confirm").click();
             assertThat(row).hasAttribute("data-state", "removed");
             assertThat(row.locator("button:visible")).hasText("Remove its data");
+        }
+    }
+
+    @Test
+    void anOutlookMailboxSignsInWithACodeAndAgainOnceThatHasExpired() throws IOException {
+        try (var server = Dovecot.acceptTokens();
+                var authority = new MockAuthority();
+                BrowserSession session = open(Screen.PHONE)) {
+            authority.setLifetime(200);
+            deliver(server, "INBOX", "Honey");
+            deliver(server, "Junk Email", "Prize");
+            session.page.navigate(lake.link());
+            session.awaitIdle()
+                    .go("#/settings/connections")
+                    .button("Add a connection")
+                    .click();
+            Locator form = session.byTestId("connection-form");
+            form.getByLabel("Provider").selectOption("outlook.office365.com");
+            form.getByLabel("Server address").fill(server.url());
+            form.getByLabel("User name").fill("nora");
+            form.getByLabel("Client ID").fill(MockAuthority.CLIENT_ID);
+            form.getByLabel("Name of the connection").fill("Outlook");
+            session.awaitText("More options").click();
+            form.getByLabel("Tenant").fill(authority.url());
+            form.getByLabel("Trusted certificate")
+                    .fill(Files.readString(server.keys().certificate()));
+            form.getByLabel("Allow unencrypted").check();
+            form.getByLabel("Client ID").press("Enter");
+            assertThat(session.awaitText(MockAuthority.USER_CODE)).isInViewport();
+            session.checkPage("connection-sign-in");
+            authority.approve("nora");
+            Locator row = session.page.getByLabel("Outlook", new Page.GetByLabelOptions().setExact(true));
+            assertThat(row).hasAttribute("data-state", "synced");
+            row.getByText("1 of 1 fetched · Left out: 1 in spam").click();
+
+            authority.revoke();
+            row.getByText("Sync now").click();
+            assertThat(row).hasAttribute("data-state", "failed");
+            session.checkPage("connection-expired");
+            session.button("Sign in again").click();
+            authority.approve("nora");
+            session.button("Sign in and connect").click();
+            assertThat(row).hasAttribute("data-state", "synced");
+        } finally {
+            lake.database().execute("delete from connection where name = 'Outlook'");
         }
     }
 

@@ -64,9 +64,11 @@ final class Household implements AutoCloseable {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", exchange -> {
             try (exchange) {
                 posted.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-                byte[] calendar = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nEND:VCALENDAR\r\n".getBytes(UTF_8);
-                exchange.sendResponseHeaders(200, calendar.length);
-                exchange.getResponseBody().write(calendar);
+                String reply = exchange.getRequestURI().getPath().endsWith("/devicecode")
+                        ? "{\"device_code\":\"a\",\"user_code\":\"b\",\"verification_uri\":\"http://127.0.0.1/\"}"
+                        : "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nEND:VCALENDAR\r\n";
+                exchange.sendResponseHeaders(200, reply.length());
+                exchange.getResponseBody().write(reply.getBytes(UTF_8));
             }
         });
         receiver.start();

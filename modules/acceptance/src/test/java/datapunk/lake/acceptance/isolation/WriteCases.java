@@ -126,6 +126,11 @@ final class WriteCases {
         add(FORBIDDEN, "POST /api/connections/test", calendar + ",'id':'{connection}'}", "");
         add(FORBIDDEN, "PUT /api/connections/{connection}", calendar + "}", "");
         add(ADMINISTRATOR, "POST /api/connections", calendar + "}", "connection");
+        add(
+                ADMINISTRATOR,
+                "POST /api/connections/sign-in",
+                "{'kind':'imap','address':'127.0.0.1','user':'a','allowUnencrypted':true,'oauth':{'clientId':'a','tenant':'{receiver}'}}",
+                "");
         add(BY_ID, "POST /api/connections/{connection}/sync", "{'full':true}", "connection");
         add(BY_ID, "POST /api/connections/{connection}/pause", "", "connection");
         add(BY_ID, "POST /api/connections/{connection}/resume", "", "connection");

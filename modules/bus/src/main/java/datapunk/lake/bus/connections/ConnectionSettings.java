@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param certificate PEM certificates that are trusted instead of the public authorities
  * @param folders the IDs of mail folders, calendars or address books; if there are none, those that are synced by default
  * @param since the first day of the emails that are fetched
+ * @param oauth the registration by which a mailbox is opened with OAuth instead of a password. Inside {@code connections}, the password then holds the tokens
  */
 public record ConnectionSettings(
         Kind kind,
@@ -24,10 +25,38 @@ public record ConnectionSettings(
         boolean allowUnencrypted,
         String certificate,
         List<String> folders,
-        Optional<LocalDate> since) {
+        Optional<LocalDate> since,
+        Optional<OAuthClient> oauth) {
     public ConnectionSettings {
         folders = List.copyOf(folders);
     }
+
+    /** Creates settings without OAuth. */
+    public ConnectionSettings(
+            Kind kind,
+            String name,
+            String address,
+            String user,
+            String password,
+            boolean allowUnencrypted,
+            String certificate,
+            List<String> folders,
+            Optional<LocalDate> since) {
+        this(kind, name, address, user, password, allowUnencrypted, certificate, folders, since, Optional.empty());
+    }
+
+    /** Returns these settings with another password. */
+    public ConnectionSettings withPassword(String other) {
+        return new ConnectionSettings(
+                kind, name, address, user, other, allowUnencrypted, certificate, folders, since, oauth);
+    }
+
+    /**
+     * The user's own registration of an application with Microsoft. It is no secret.
+     *
+     * @param tenant the name or ID of a directory, {@code common}, or the whole address of an authority in another cloud
+     */
+    public record OAuthClient(String clientId, String tenant) {}
 
     /** The protocol of a connection. */
     public enum Kind {

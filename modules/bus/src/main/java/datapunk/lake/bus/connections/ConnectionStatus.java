@@ -34,7 +34,8 @@ public record ConnectionStatus(
         Optional<Problem> problem,
         long imports,
         List<FolderCount> counts,
-        Optional<Instant> expectedEnd)
+        Optional<Instant> expectedEnd,
+        Optional<ConnectionSettings.OAuthClient> oauth)
         implements BusMessage {
     /** What a connection is doing. */
     public enum State {

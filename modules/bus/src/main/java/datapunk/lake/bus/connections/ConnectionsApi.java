@@ -22,6 +22,9 @@ public final class ConnectionsApi {
     /** Signs in and lists the folders. It stores nothing. */
     public static final Call<Draft, Folders> TEST = new Call<>("connections.one.test", TIMEOUT);
 
+    /** Starts a sign-in with OAuth, or asks how far the one with a ticket is. It stores nothing. */
+    public static final Call<SignInStep, SignIn> SIGN_IN = new Call<>("connections.one.authorize", TIMEOUT);
+
     /** Tests a new or changed connection, stores it and starts a sync. */
     public static final Call<Draft, ConnectionStatus> SAVE = new Call<>("connections.one.save", TIMEOUT);
 
@@ -42,11 +45,26 @@ public final class ConnectionsApi {
     /** The connections, oldest first. */
     public record ConnectionList(List<ConnectionStatus> connections, List<Preset> presets) implements BusMessage {}
 
-    /** A provider's server, and its page about app passwords. A provider has one ID for all kinds. */
-    public record Preset(String id, String name, ConnectionSettings.Kind kind, String address, String help) {}
+    /** A provider's server, and its page about app passwords or, if it needs OAuth, about registrations. A provider has one ID for all kinds. */
+    public record Preset(
+            String id, String name, ConnectionSettings.Kind kind, String address, String help, boolean needsOauth) {}
 
-    /** The settings of a new connection, or those that replace the settings of an existing one. */
-    public record Draft(Owner owner, Optional<UUID> id, ConnectionSettings settings) implements BusMessage {}
+    /** The settings of a new connection, or those that replace the settings of an existing one. The ticket of a sign-in may be empty. */
+    public record Draft(Owner owner, Optional<UUID> id, ConnectionSettings settings, String ticket)
+            implements BusMessage {}
+
+    /** Requests a sign-in, or continues one if the ticket is not empty. */
+    public record SignInStep(Owner owner, ConnectionSettings settings, String ticket) implements BusMessage {}
+
+    /**
+     * A sign-in with the device code flow.
+     *
+     * @param ticket the encrypted state, for the next step or, once it is done, in place of a password
+     * @param address where the user enters the code
+     * @param interval the seconds to wait before the next step
+     */
+    public record SignIn(String ticket, boolean done, String address, String code, int interval)
+            implements BusMessage {}
 
     /** What a server offers. */
     public record Folders(List<Folder> folders) implements BusMessage {}

@@ -1,18 +1,16 @@
 package datapunk.lake.connections.dav;
 
+import datapunk.lake.connections.source.AccountHttpClient;
 import datapunk.lake.connections.source.RemoteAccount;
 import datapunk.lake.connections.source.SyncFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
@@ -20,24 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.psl.PublicSuffixMatcherLoader;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /** The requests of one test or sync. It follows redirects itself, so that every step obeys the rules of the account. */
@@ -67,45 +52,7 @@ final class HttpSession implements AutoCloseable {
     HttpSession(RemoteAccount account, Duration limit) throws IOException {
         this.account = account;
         this.deadline = System.nanoTime() + limit.toNanos();
-        var resolver = new SystemDefaultDnsResolver() {
-            @Override
-            public InetAddress[] resolve(String host) throws UnknownHostException {
-                return account.resolve(host).toArray(InetAddress[]::new);
-            }
-        };
-        var headers = Http1Config.custom().setMaxLineLength(32_768).setMaxHeaderCount(200);
-        var timeouts = ConnectionConfig.custom()
-                .setConnectTimeout(10, TimeUnit.SECONDS)
-                .setSocketTimeout(2, TimeUnit.MINUTES);
-        var connections = PoolingHttpClientConnectionManagerBuilder.create()
-                .setDnsResolver(resolver)
-                .setTlsSocketStrategy(createTls(account))
-                .setConnectionFactory(new ManagedHttpClientConnectionFactory(headers.build(), null, null))
-                .setDefaultConnectionConfig(timeouts.build());
-        this.client = HttpClients.custom()
-                .setConnectionManager(connections.build())
-                .setRoutePlanner(new DefaultRoutePlanner(null)) // A proxy would resolve the name again.
-                .setDefaultRequestConfig(RequestConfig.custom()
-                        .setProtocolUpgradeEnabled(false)
-                        .setAuthenticationEnabled(false)
-                        .build())
-                .setUserAgent("Datapunk-Lake")
-                .disableRedirectHandling()
-                .disableAutomaticRetries()
-                .disableCookieManagement()
-                .disableContentCompression()
-                .build();
-    }
-
-    private static DefaultClientTlsStrategy createTls(RemoteAccount account) throws SSLException {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, account.loadTrust().getTrustManagers(), null);
-            return new DefaultClientTlsStrategy(
-                    context, HostnameVerificationPolicy.BOTH, HttpsSupport.getDefaultHostnameVerifier());
-        } catch (GeneralSecurityException e) {
-            throw new SSLException(e);
-        }
+        this.client = AccountHttpClient.create(account);
     }
 
     /** Resolves a link, also one in which the server has not escaped everything. */

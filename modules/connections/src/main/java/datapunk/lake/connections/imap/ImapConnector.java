@@ -26,12 +26,11 @@ final class ImapConnector implements Closeable {
     private static final int READ_MILLIS = 300_000;
 
     private final RemoteAccount account;
-    private final ImapLogin login;
     private Socket connection = new Socket();
+    private String greeting = "";
 
     ImapConnector(RemoteAccount account) {
         this.account = account;
-        login = new ImapLogin(account);
     }
 
     /** Closes the last connection, and signs in on a new one. A second attempt gets its own, because iCloud may drop the first. */
@@ -40,8 +39,10 @@ final class ImapConnector implements Closeable {
             connection.close();
             connection = connect();
             IMAPProtocol protocol = secure(connection);
+            // An organisation's own Exchange server takes passwords, and does not offer OAuth.
+            boolean isMicrosoft = greeting.contains("Microsoft Exchange") && protocol.hasCapability("AUTH=XOAUTH2");
             boolean offeredId = protocol.hasCapability("ID");
-            if (login.attempt(protocol, attempt)) {
+            if (new ImapLogin(account, isMicrosoft).attempt(protocol, attempt)) {
                 protocol.capability();
                 if (offeredId || protocol.hasCapability("ID")) {
                     // NetEase opens no folder for a client without a name. A refusal elsewhere does no harm.
@@ -81,9 +82,10 @@ final class ImapConnector implements Closeable {
         socket.setSoTimeout(GREETING_MILLIS);
         boolean isSecure = account.url().getScheme().equals("imaps");
         var protocol = new BoundedProtocol(isSecure ? startTls(socket) : socket);
-        Response greeting = protocol.readResponse();
-        if (!greeting.isOK()) {
-            ServerLimits.check(greeting.toString());
+        Response first = protocol.readResponse();
+        greeting = first.toString();
+        if (!first.isOK()) {
+            ServerLimits.check(greeting);
             throw SyncFailure.SERVER_FAILED.because(
                     "This is not an IMAP server, or it is refusing connections. Check the address and the port.");
         }

@@ -68,7 +68,20 @@ final class ImapSession implements Closeable {
         return signedIn;
     }
 
+    /** Exchange ends a session when its access token expires. The command is then repeated with a new one. */
     <T extends @Nullable Object> T run(Exchange<T> exchange) throws IOException, ProtocolException {
+        try {
+            return runOnce(exchange);
+        } catch (ProtocolException e) {
+            if (!String.valueOf(e.getMessage()).contains("AccessTokenExpired")) {
+                throw e;
+            }
+            signedIn = null;
+            return runOnce(exchange);
+        }
+    }
+
+    private <T extends @Nullable Object> T runOnce(Exchange<T> exchange) throws IOException, ProtocolException {
         try {
             return exchange.run(open());
         } catch (ProtocolException e) {

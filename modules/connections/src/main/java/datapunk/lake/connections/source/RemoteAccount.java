@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
@@ -21,8 +22,15 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * @param settings its address is a URL with a host and without credentials; the scheme is imap, imaps, http or https
  * @param allowed the addresses that its owner may reach
+ * @param tokens what replaces the password if the account signs in with OAuth
  */
-public record RemoteAccount(ConnectionSettings settings, Predicate<InetAddress> allowed) {
+public record RemoteAccount(
+        ConnectionSettings settings, Predicate<InetAddress> allowed, Optional<AccessTokens> tokens) {
+    /** Creates an account without tokens. */
+    public RemoteAccount(ConnectionSettings settings, Predicate<InetAddress> allowed) {
+        this(settings, allowed, Optional.empty());
+    }
+
     /** Returns the address. */
     public URI url() {
         return URI.create(settings.address());

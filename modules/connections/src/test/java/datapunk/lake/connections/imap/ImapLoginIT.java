@@ -1,9 +1,17 @@
 package datapunk.lake.connections.imap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.connections.source.AccessTokens;
+import datapunk.lake.connections.source.RemoteAccount;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +51,45 @@ class ImapLoginIT extends ScriptedImapTestCase {
         server.offer("LOGINDISABLED");
         sync();
         assertEquals("CONNECT AUTHENTICATE", takeAttempts());
+    }
+
+    /** Exchange Online greets, offers and refuses in these words (jstedfast/MailKit, issue 849). */
+    @Test
+    void aPasswordForMicrosoftLeadsToOauth() {
+        server.greet("* OK The Microsoft Exchange IMAP4 service is ready.");
+        server.answer(command -> command.matches("(LOGIN|AUTHENTICATE) .*"), "TAG NO AUTHENTICATE failed.\n");
+        assertFalse(fail().detail().contains("OAuth"), "An organisation's own server takes passwords");
+        server.offer("AUTH=XOAUTH2");
+        assertTrue(fail().detail().contains("OAuth"));
+    }
+
+    /** Exchange Online ends a session with its token (joeyates/imap-backup, issue 198). */
+    @Test
+    void aTokenThatExpiresDuringASyncIsRenewed() throws IOException {
+        server.offer("AUTH=XOAUTH2");
+        deliver("INBOX", 1_200);
+        var fetches = new AtomicInteger();
+        var renewals = new AtomicInteger();
+        String first =
+                Base64.getEncoder().encodeToString("user=ann\1auth=Bearer 0\1\1".getBytes(StandardCharsets.UTF_8));
+        server.answer(
+                command -> command.contains("PEEK") && fetches.incrementAndGet() == 2,
+                "* BYE Session invalidated - AccessTokenExpired\n");
+        server.answer(command -> command.endsWith(first) && fetches.get() > 1, "TAG NO AUTHENTICATE failed.\n");
+        var tokens = new AccessTokens() {
+            @Override
+            public String findValid() {
+                return String.valueOf(renewals.get());
+            }
+
+            @Override
+            public String renew() {
+                return String.valueOf(renewals.incrementAndGet());
+            }
+        };
+        source.sync(new RemoteAccount(describe().settings(), describe().allowed(), Optional.of(tokens)), target);
+        assertEquals("INBOX 1200/1200", showCounts());
+        assertEquals(List.of(4, 1), List.of(fetches.get(), renewals.get()));
     }
 
     /** Servers refuse for passing reasons without a response code (mailpile/Mailpile, pull request 2242). */

@@ -34,7 +34,7 @@ public final class VcardReader implements FormatReader {
                 "Contacts (vCard)",
                 "Google Takeout, “Contacts”; phones, Apple, Outlook and most other address books",
                 "contacts with phone numbers, email addresses, postal addresses, birthdays and notes",
-                "contact photos (only their size is kept), the name of the exporting program");
+                "contact groups, contact photos (only their size is kept), the name of the exporting program");
     }
 
     @Override

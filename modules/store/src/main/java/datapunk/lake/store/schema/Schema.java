@@ -101,7 +101,8 @@ public final class Schema {
             "V086_content_hashes",
             "V087_play_kinds",
             "V088_deleted_traces",
-            "V089_connection_counts");
+            "V089_connection_counts",
+            "V090_connection_oauth");
 
     private Schema() {}
 

@@ -12,6 +12,7 @@ import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.LocalDate;
@@ -26,7 +27,17 @@ import java.util.stream.Stream;
 public record ConnectionRoutes(Bus bus) {
     private static final String PATH = "/api/connections";
     private static final List<String> FIELDS = List.of(
-            "kind", "name", "address", "user", "password", "allowUnencrypted", "certificate", "folders", "since");
+            "kind",
+            "name",
+            "address",
+            "user",
+            "password",
+            "allowUnencrypted",
+            "certificate",
+            "folders",
+            "since",
+            "oauth",
+            "ticket");
 
     /** Adds the routes. */
     public void add(Router router) {
@@ -35,6 +46,7 @@ public record ConnectionRoutes(Bus bus) {
                         send(ctx, 200, bus.ask(ConnectionsApi.LIST, new ConnectionsApi.ListConnections(owner(ctx)))));
         router.post(PATH).handler(JsonBody.receiver()).handler(ctx -> save(ctx, 201, Optional.empty()));
         router.post(PATH + "/test").handler(JsonBody.receiver()).handler(this::test);
+        router.post(PATH + "/sign-in").handler(JsonBody.receiver()).handler(this::signIn);
         router.put(PATH + "/:id").handler(JsonBody.receiver()).handler(ctx -> save(ctx, 200, Optional.of(readId(ctx))));
         router.delete(PATH + "/:id").handler(this::remove);
         router.post(PATH + "/:id/pause").handler(ctx -> pause(ctx, true));
@@ -47,11 +59,23 @@ public record ConnectionRoutes(Bus bus) {
         Optional<UUID> id = body.find("id", String.class, "the ID of a connection", Params::isId)
                 .map(UUID::fromString);
         body.json().remove("id");
-        send(ctx, 200, bus.ask(ConnectionsApi.TEST, new ConnectionsApi.Draft(owner(ctx), id, readSettings(body))));
+        send(
+                ctx,
+                200,
+                bus.ask(
+                        ConnectionsApi.TEST,
+                        new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body))));
+    }
+
+    private void signIn(RoutingContext ctx) {
+        var body = BodyFields.read(ctx);
+        var step = new ConnectionsApi.SignInStep(owner(ctx), readSettings(body), readTicket(body));
+        send(ctx, 200, bus.ask(ConnectionsApi.SIGN_IN, step));
     }
 
     private void save(RoutingContext ctx, int status, Optional<UUID> id) {
-        var draft = new ConnectionsApi.Draft(owner(ctx), id, readSettings(BodyFields.read(ctx)));
+        var body = BodyFields.read(ctx);
+        var draft = new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body));
         send(ctx, status, bus.ask(ConnectionsApi.SAVE, draft));
     }
 
@@ -99,7 +123,23 @@ public record ConnectionRoutes(Bus bus) {
                         .flatMap(JsonArray::stream)
                         .map(String::valueOf)
                         .toList(),
-                body.parse("since", "a date such as 2025-01-31", LocalDate::parse));
+                body.parse("since", "a date such as 2025-01-31", LocalDate::parse),
+                body.find(
+                                "oauth",
+                                JsonObject.class,
+                                "an object with the strings clientId and tenant",
+                                ConnectionRoutes::isClient)
+                        .map(client -> new ConnectionSettings.OAuthClient(
+                                client.getString("clientId", ""), client.getString("tenant", ""))));
+    }
+
+    private static boolean isClient(JsonObject client) {
+        return client.stream()
+                .allMatch(field -> field.getKey().matches("clientId|tenant") && field.getValue() instanceof String);
+    }
+
+    private static String readTicket(BodyFields body) {
+        return body.find("ticket", String.class).orElse("");
     }
 
     private static UUID readId(RoutingContext ctx) {

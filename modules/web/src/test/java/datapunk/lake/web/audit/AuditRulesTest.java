@@ -49,6 +49,7 @@ class AuditRulesTest {
             POST /api/alerts/check
             POST /api/alerts/receivers/{name}/test
             # These only prepare what is recorded later, or continue the same session.
+            POST /api/connections/sign-in
             POST /api/oidc/sign-in/start
             POST /api/oidc/link/start
             POST /api/export/link

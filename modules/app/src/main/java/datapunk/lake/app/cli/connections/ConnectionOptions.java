@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 
 /** The settings of a connection. Secrets are never options, because other users can see a process's arguments. */
 final class ConnectionOptions {
-    private static final List<String> SERVER_FIELDS = List.of("address", "user", "allowUnencrypted", "certificate");
+    private static final List<String> SERVER_FIELDS =
+            List.of("address", "user", "allowUnencrypted", "certificate", "oauth");
 
     @Option(names = "--name", paramLabel = "NAME", description = "The name of the connection.")
     @Nullable
@@ -35,6 +36,20 @@ final class ConnectionOptions {
     @Nullable
     String user;
 
+    @Option(
+            names = "--client-id",
+            paramLabel = "ID",
+            description = "Sign in with OAuth, by your own registration with Microsoft.")
+    @Nullable
+    String clientId;
+
+    @Option(
+            names = "--tenant",
+            paramLabel = "TENANT",
+            description = "The directory of that registration (default: common).")
+    @Nullable
+    String tenant;
+
     @Option(names = "--folder", paramLabel = "ID", description = "Sync only this folder, as test lists it. Repeatable.")
     @Nullable
     List<String> folders;
@@ -51,7 +66,7 @@ final class ConnectionOptions {
     @Nullable
     Boolean allowUnencrypted;
 
-    @Option(names = "--new-secret", description = "Ask for the secret instead of using the stored one.")
+    @Option(names = "--new-secret", description = "Ask for the secret, or sign in, again.")
     boolean newSecret;
 
     /** Applies the options to a connection, or to just a kind, and asks for the secrets that are needed. */
@@ -71,7 +86,8 @@ final class ConnectionOptions {
                         folders == null
                                 ? old.getValue("folders")
                                 : folders.stream().filter(id -> !id.isEmpty()).toList())
-                .put("since", since == null ? old.getString("since") : since.isEmpty() ? null : since);
+                .put("since", since == null ? old.getString("since") : since.isEmpty() ? null : since)
+                .put("oauth", chooseClient(old));
         boolean asks = newSecret
                 || needsSecret(old)
                 || SERVER_FIELDS.stream()
@@ -79,7 +95,9 @@ final class ConnectionOptions {
         if (isIcs) {
             settings.put("address", asks ? readSecret(options, "calendar's address") : "");
         }
-        if (asks && !settings.getString("user").isEmpty()) {
+        if (asks && settings.getValue("oauth") != null) {
+            settings.put("ticket", DeviceSignIn.run(lake, settings, options.terminal()));
+        } else if (asks && !settings.getString("user").isEmpty()) {
             settings.put("password", readSecret(options, "password"));
         }
         return settings;
@@ -87,7 +105,20 @@ final class ConnectionOptions {
 
     static boolean needsSecret(JsonObject connection) {
         return connection.getValue("problem") instanceof JsonObject problem
-                && problem.getString("code").matches("secret-needed|sign-in-refused");
+                && problem.getString("code").matches("secret-needed|sign-in-refused|sign-in-expired");
+    }
+
+    /** An empty client ID goes back to a password. */
+    private @Nullable JsonObject chooseClient(JsonObject old) {
+        JsonObject stored = old.getValue("oauth") instanceof JsonObject client ? client : JsonObject.of();
+        String id = clientId == null ? stored.getString("clientId", "") : clientId;
+        if (id.isEmpty() && (tenant != null || "outlook".equals(preset))) {
+            throw new UsageException(
+                    "Outlook needs --client-id, from your own registration with Microsoft. The manual's page on connections has the steps.");
+        }
+        return id.isEmpty()
+                ? null
+                : JsonObject.of("clientId", id, "tenant", tenant == null ? stored.getString("tenant", "") : tenant);
     }
 
     private String chooseAddress(JsonObject old, ConnectionRequests lake) {

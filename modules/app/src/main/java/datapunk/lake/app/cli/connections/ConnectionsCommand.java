@@ -31,7 +31,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
     private static final String NAMED = "The name or ID of a connection.";
     private static final String NO_WAIT = "Do not wait for the sync to end.";
     private static final String SECRETS =
-            "An ICS address, and then a user's password, are read from the terminal or from standard input. Most providers require an app password. OAuth is not supported.";
+            "An ICS address, and then a user's password, are read from the terminal or from standard input. Most providers require an app password. For Outlook, use --preset outlook and --client-id, which shows a code to enter in a browser.";
     private static final long POLL_NANOS = 250_000_000;
 
     @Mixin
@@ -96,7 +96,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
     @Command(
             name = "change",
             description = {
-                "Change the given settings. An empty --folder, --since or --certificate restores the default.",
+                "Change the given settings. An empty --folder, --since, --certificate or --client-id restores the default.",
                 "It asks for the secret if that is missing or refused, or if the way to the server changes."
             })
     int change(
@@ -219,7 +219,8 @@ public final class ConnectionsCommand implements Callable<Integer> {
             out.say("  The next attempt is at " + showTime(next) + ".");
         }
         if (ConnectionOptions.needsSecret(connection)) {
-            out.say("  To enter the secret again: " + CommandName.with("connections change " + id));
+            out.say((connection.getValue("oauth") == null ? "  To enter the secret again: " : "  To sign in again: ")
+                    + CommandName.with("connections change " + id));
         }
     }
 }
