@@ -59,6 +59,7 @@ export const connections: typeof en = {
     spam: (n) => `${count(n)} im Spam`,
     trash: (n) => `${count(n)} im Papierkorb`,
     draft: (n) => `${count(n)} in Entwürfen`,
+    'not-email': (n) => `${count(n)} aus Kalendern, Kontakten und Aufgaben`,
     'other-folder': (n) => `${count(n)} auch in einem anderen Ordner`,
     'not-found': (n) => `${count(n)} aufgelistet, aber nicht auf dem Server`,
   },

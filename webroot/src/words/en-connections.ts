@@ -59,6 +59,7 @@ export const connections = {
     spam: (n: number) => `${count(n)} in spam`,
     trash: (n: number) => `${count(n)} in the trash`,
     draft: (n: number) => `${count(n)} in drafts`,
+    'not-email': (n: number) => `${count(n)} in calendars, contacts and tasks`,
     'other-folder': (n: number) => `${count(n)} also in another folder`,
     'not-found': (n: number) => `${count(n)} listed but not on the server`,
   },

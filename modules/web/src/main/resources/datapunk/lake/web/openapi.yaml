@@ -8228,8 +8228,8 @@ components:
             properties:
               reason:
                 type: string
-                description: '`before-start`: older than `since`. `other-folder`: the folder has all emails, and another one accounts for these. `not-found`: the server lists the entry, but answers 404 for it.'
-                enum: [before-start, spam, trash, draft, other-folder, not-found]
+                description: '`before-start`: older than `since`. `not-email`: in a calendar or a list of contacts or tasks. `other-folder`: the folder has all emails, and another one accounts for these. `not-found`: the server lists the entry, but answers 404 for it.'
+                enum: [before-start, spam, trash, draft, not-email, other-folder, not-found]
               count: {type: integer}
         missing: {type: integer, description: How many are neither fetched nor left out. A connection with any is not `synced`.}
         mayHideOlder: {type: boolean, description: Whether the total is one at which providers stop showing older emails.}

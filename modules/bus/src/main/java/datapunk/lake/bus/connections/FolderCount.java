@@ -36,6 +36,8 @@ public record FolderCount(
         TRASH,
         /** The email is a draft. */
         DRAFT,
+        /** The mail folder is a view of a calendar, of contacts or of tasks. */
+        NOT_EMAIL,
         /** The email is in a folder that has all emails, and also in one that accounts for it. */
         OTHER_FOLDER,
         /** The server lists the entry, but answers 404 when it is asked for it. */

@@ -87,7 +87,8 @@ final class FolderReader {
             Map<Integer, FetchResponse> dates =
                     session.fetch("INTERNALDATE", INTERNALDATE.class, page).orElse(Map.of());
             for (int uid : page) {
-                if (dates.get(uid) instanceof FetchResponse email && isBefore(email, start)) {
+                FetchResponse email = dates.get(uid);
+                if (email != null && isBefore(email, start)) {
                     cursor.mark(uid, Outcome.OLDER);
                 }
             }

@@ -40,7 +40,7 @@ final class ImapConnector implements Closeable {
             connection = connect();
             IMAPProtocol protocol = secure(connection);
             // An organisation's own Exchange server takes passwords, and does not offer OAuth.
-            boolean isMicrosoft = greeting.contains("Microsoft Exchange") && protocol.hasCapability("AUTH=XOAUTH2");
+            boolean isMicrosoft = isExchange() && protocol.hasCapability("AUTH=XOAUTH2");
             boolean offeredId = protocol.hasCapability("ID");
             if (new ImapLogin(account, isMicrosoft).attempt(protocol, attempt)) {
                 protocol.capability();
@@ -51,6 +51,11 @@ final class ImapConnector implements Closeable {
                 return protocol;
             }
         }
+    }
+
+    /** Returns whether the server has greeted as Microsoft Exchange, as Outlook.com and Microsoft 365 do too. */
+    boolean isExchange() {
+        return greeting.contains("Microsoft Exchange");
     }
 
     @Override

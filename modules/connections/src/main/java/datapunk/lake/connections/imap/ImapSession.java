@@ -99,6 +99,10 @@ final class ImapSession implements Closeable {
         return offers("X-GM-EXT-1");
     }
 
+    boolean isExchange() throws IOException, ProtocolException {
+        return run(_ -> connector.isExchange());
+    }
+
     /** Opens a folder read-only. */
     MailboxInfo examine(String name) throws IOException, ProtocolException {
         folder = null;

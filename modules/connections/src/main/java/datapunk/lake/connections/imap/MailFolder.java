@@ -23,6 +23,11 @@ record MailFolder(String name, List<String> labels, boolean byDefault, Optional<
     /** Special folders lie at the top or directly below one of these. "Projects/Drafts" is the user's own. */
     private static final Pattern ROOT = Pattern.compile("(?i)^(inbox|\\[gmail]|\\[google mail])/");
 
+    /** Exchange lists its calendars, contacts and tasks as folders, and delivers an error report for each of their items. */
+    private static final Pattern NOT_EMAIL = Pattern.compile("(?iu)(calendar|kalender|calendrier|calend[aá]rio"
+            + "|contacts|kontakte|contactos|contatos|contatti|contactpersonen"
+            + "|tasks|aufgaben|tâches|tareas|tarefas|attività|taken)(/.*)?");
+
     /** Lists the folders that can be opened. The inbox comes first, and a folder that has all emails last. */
     static List<MailFolder> list(ImapSession session) throws IOException, ProtocolException {
         List<ListInfo> all = Stream.ofNullable(session.run(protocol -> protocol.list("", "*")))
@@ -33,9 +38,12 @@ record MailFolder(String name, List<String> labels, boolean byDefault, Optional<
             FolderPurpose.findByAttribute(info.attrs).ifPresent(purpose -> marked.put(toPath(info), purpose));
         }
         boolean hasGmailViews = session.isGmail() && marked.containsValue(FolderPurpose.ALL);
+        boolean isExchange = session.isExchange();
         return all.stream()
                 .filter(info -> info.canOpen && Stream.of(info.attrs).noneMatch("\\NonExistent"::equalsIgnoreCase))
-                .map(info -> describe(info, marked, hasGmailViews))
+                .map(info -> isExchange && NOT_EMAIL.matcher(toPath(info)).matches()
+                        ? new MailFolder(info.name, List.of(toPath(info)), false, Optional.of(Reason.NOT_EMAIL), false)
+                        : describe(info, marked, hasGmailViews))
                 .sorted(Comparator.comparing((MailFolder folder) -> !folder.name.equalsIgnoreCase("INBOX"))
                         .thenComparing(MailFolder::hasAll)
                         .thenComparing(MailFolder::name))

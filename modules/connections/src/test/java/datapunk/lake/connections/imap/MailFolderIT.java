@@ -92,6 +92,19 @@ class MailFolderIT extends ScriptedImapTestCase {
         sync();
     }
 
+    /** Exchange lists its calendar (Webklex/php-imap, issue 515), but cannot deliver it (OfflineIMAP/offlineimap, issue 62). */
+    @Test
+    void onlyAtExchangeAFolderCalledCalendarIsNotEmail() throws IOException {
+        server.addFolder("Calendrier/Anniversaires", "");
+        server.deliver("Calendrier/Anniversaires", "a");
+        server.greet("* OK The Microsoft Exchange IMAP4 service is ready.");
+        sync();
+        assertEquals("INBOX 0/0, Calendrier/Anniversaires 0/1 NOT_EMAIL 1", showCounts());
+        server.greet("* OK Ready");
+        sync();
+        assertEquals(List.of("a"), listImported("Subject"));
+    }
+
     /** NetEase opens no folder before ID (rustmailer/bichon, issue 25). */
     @Test
     void theClientNamesItselfWhereThatIsOffered() throws IOException {

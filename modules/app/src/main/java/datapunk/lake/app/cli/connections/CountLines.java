@@ -15,6 +15,7 @@ final class CountLines {
             "spam", "in spam",
             "trash", "in the trash",
             "draft", "in drafts",
+            "not-email", "in calendars, contacts and tasks",
             "other-folder", "also in another folder",
             "not-found", "listed but not on the server");
 
