@@ -61,8 +61,10 @@
   async function run(work: (settings: ConnectionSettings) => Promise<unknown>) {
     if (busy || !element.reportValidity()) return
     ;[busy, problem] = [true, undefined]
-    await signInAndRun(work).catch((e: unknown) => (problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }))
-    if (problem?.code === 'sign-in-expired') signedIn = undefined
+    await signInAndRun(work).catch((e: unknown) => {
+      problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }
+      if (problem.code === 'sign-in-expired') signedIn = undefined
+    })
     busy = false
   }
 

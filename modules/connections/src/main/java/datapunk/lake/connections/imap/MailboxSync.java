@@ -78,6 +78,7 @@ final class MailboxSync {
             }
         }
         for (MailFolder folder : chosen) {
+            target.reportProgress(folder.name(), 0, 0);
             try {
                 FolderListing listing;
                 if (early.isPresent() && early.get().folder().equals(folder.name())) {

@@ -185,7 +185,7 @@ public final class ConnectionsCommand implements Callable<Integer> {
     }
 
     private static String describeProgress(JsonObject connection) {
-        return connection.getValue("progress") instanceof JsonObject progress
+        return connection.getValue("progress") instanceof JsonObject progress && progress.getLong("total") > 0
                 ? "  Syncing " + progress.getString("folder") + ": " + TextFormat.number(progress.getLong("done"))
                         + " of " + TextFormat.number(progress.getLong("total"))
                 : "  Syncing…";
