@@ -2,12 +2,14 @@ package datapunk.lake.connections.imap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.ScriptedImap;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +75,32 @@ class CompletenessIT extends ScriptedImapTestCase {
                 "");
         sync();
         assertEquals("INBOX 2/2", showCounts());
+    }
+
+    /** Copies of one email fill a batch, but only the first takes space. */
+    @Test
+    void aFolderIsContinuedInANewSessionAfterEachImport() throws IOException {
+        String large = ScriptedImap.compose("large") + "x".repeat(1_000_000);
+        for (int copy = 0; copy < 140; copy++) {
+            server.deliver("INBOX", large, MAY);
+        }
+        server.deliver("INBOX", "last");
+        sync();
+        assertEquals(2, target.imported().size());
+        assertEquals(List.of("large", "last"), listImported("Subject"));
+        assertEquals("INBOX 141/141", showCounts());
+        assertEquals(2, takeCommands("CONNECT").size());
+        sync();
+        assertEquals(List.of(), takeCommands("FETCH"));
+    }
+
+    @Test
+    void aFailedImportSavesNoCursorAndNoCount() {
+        server.deliver("INBOX", "a");
+        target = new RecordingTarget(target.folder(), target.cursors(), List.of(), target.counts());
+        assertThrows(UnsupportedOperationException.class, this::sync);
+        assertEquals(Map.of(), target.cursors());
+        assertEquals("", showCounts());
     }
 
     @Test
