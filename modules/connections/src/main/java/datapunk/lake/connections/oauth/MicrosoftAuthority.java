@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.entity.UrlEncodedFormEntity;
@@ -24,6 +25,9 @@ import org.apache.hc.core5.http.message.BasicNameValuePair;
 public record MicrosoftAuthority(RemoteAccount account) {
     private static final String PUBLIC_CLOUD = "https://login.microsoftonline.com/";
     private static final String SCOPE = "offline_access https://outlook.office.com/IMAP.AccessAsUser.All";
+    private static final String DEVICE_GRANT = "urn:ietf:params:oauth:grant-type:device_code";
+    private static final Set<String> PASSING = Set.of(
+            SyncFailure.SERVER_FAILED.code(), SyncFailure.SERVER_UNREACHABLE.code(), SyncFailure.HOST_UNKNOWN.code());
     private static final int MAX_RESPONSE_BYTES = 100_000;
     private static final int USUAL_INTERVAL = 5;
     private static final int MAX_INTERVAL = 60;
@@ -74,11 +78,17 @@ public record MicrosoftAuthority(RemoteAccount account) {
                 readSeconds(response, "interval", USUAL_INTERVAL, MAX_INTERVAL));
     }
 
-    /** Asks once whether the user has signed in. */
+    /** Asks once whether the user has signed in. A passing failure doubles the interval, until that is over a minute. */
     public Progress poll(DeviceCode waiting) {
-        JsonObject response = post(
-                "token",
-                Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code", "device_code", waiting.secret()));
+        JsonObject response;
+        try {
+            response = post("token", Map.of("grant_type", DEVICE_GRANT, "device_code", waiting.secret()));
+        } catch (FaultException e) {
+            if (!PASSING.contains(e.fault().code()) || 2 * waiting.interval() > MAX_INTERVAL) {
+                throw e;
+            }
+            return new Progress(Optional.empty(), 2 * waiting.interval());
+        }
         return switch (response.getString("error", "")) {
             case "" -> new Progress(Optional.of(readTokens(response, requireText(response, "refresh_token"))), 0);
             case "authorization_pending" -> new Progress(Optional.empty(), waiting.interval());

@@ -69,6 +69,8 @@ class MicrosoftAuthorityIT {
         assertEquals(new MicrosoftAuthority.Progress(Optional.empty(), 1), authority.poll(waiting));
         server.answerOnce(400, "{\"error\":\"slow_down\"}");
         assertEquals(6, authority.poll(waiting).interval());
+        server.answerOnce(500, "");
+        assertEquals(2, authority.poll(waiting).interval());
     }
 
     @ParameterizedTest
@@ -84,7 +86,7 @@ class MicrosoftAuthorityIT {
         302 | {}                                         | server-failed
         """)
     void everyOtherResponseIsExplained(int status, String json, String code) {
-        MicrosoftAuthority.DeviceCode waiting = authority.start();
+        var waiting = new MicrosoftAuthority.DeviceCode("secret", "", "", 40);
         server.answerOnce(status, json);
         assertEquals(code, fail(() -> authority.poll(waiting)).code());
     }
