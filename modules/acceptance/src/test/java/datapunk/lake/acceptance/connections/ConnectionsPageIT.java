@@ -102,6 +102,7 @@ class ConnectionsPageIT extends BrowserTestCase {
             Locator row = session.page.getByLabel("Outlook", new Page.GetByLabelOptions().setExact(true));
             assertThat(row).hasAttribute("data-state", "synced");
             row.getByText("1 of 1 fetched · Left out: 1 in spam").click();
+            session.checkPage("connection-counts");
 
             authority.revoke();
             row.getByText("Sync now").click();
