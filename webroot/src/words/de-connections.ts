@@ -25,7 +25,7 @@ export const connections: typeof en = {
   oauthHint: 'Microsoft nimmt keine Passwörter an. Registriere in Microsoft Entra eine eigene Anwendung, lass für sie öffentliche Clientflows zu und gib ihre Client-ID ein. Du bekommst dann einen Code, den du bei Microsoft eingibst.',
   oauthHelp: 'So registrierst du eine Anwendung',
   enterCode: 'Öffne diese Seite und gib den Code ein:',
-  code: 'Code',
+  code: 'Anmeldecode',
   awaitingSignIn: 'Warten auf deine Anmeldung …',
   signedIn: 'Du bist bei Microsoft angemeldet.',
   forgetSignIn: 'Neue Anmeldung verwenden',
