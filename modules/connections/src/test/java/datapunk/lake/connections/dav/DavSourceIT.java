@@ -7,6 +7,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.bus.connections.FolderCount.LeftOut;
 import datapunk.lake.bus.connections.FolderCount.Reason;
+import datapunk.lake.connections.source.MemoryTarget;
 import datapunk.lake.model.ItemRecord;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.bus.connections.FolderCount;
+import datapunk.lake.connections.source.MemoryTarget;
 import datapunk.lake.model.ItemRecord;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -86,7 +86,7 @@ class CompletenessIT extends ScriptedImapTestCase {
         }
         server.deliver("INBOX", "last");
         sync();
-        assertEquals(2, target.imported().size());
+        assertEquals(2, target.imported.size());
         assertEquals(List.of("large", "last"), listImported("Subject"));
         assertEquals("INBOX 141/141", showCounts());
         assertEquals(2, takeCommands("CONNECT").size());
@@ -97,9 +97,9 @@ class CompletenessIT extends ScriptedImapTestCase {
     @Test
     void aFailedImportSavesNoCursorAndNoCount() {
         server.deliver("INBOX", "a");
-        target = new RecordingTarget(target.folder(), target.cursors(), List.of(), target.counts());
-        assertThrows(UnsupportedOperationException.class, this::sync);
-        assertEquals(Map.of(), target.cursors());
+        target.failsToImport = true;
+        assertThrows(IOException.class, this::sync);
+        assertEquals(Map.of(), target.cursors);
         assertEquals("", showCounts());
     }
 
@@ -125,13 +125,13 @@ class CompletenessIT extends ScriptedImapTestCase {
             server.put("INBOX", uid, ScriptedImap.compose("number " + uid), MAY);
         }
         sync();
-        assertTrue(target.counts().getFirst().mayHideOlder());
+        assertTrue(target.counts.getFirst().mayHideOlder());
         server.expunge("INBOX", 10_001);
         server.expunge("INBOX", 10_000);
         server.put("INBOX", 1, ScriptedImap.compose("oldest"), MAY);
         sync();
         assertEquals("oldest", listImported("Subject").getLast());
-        assertFalse(target.counts().getFirst().mayHideOlder());
+        assertFalse(target.counts.getFirst().mayHideOlder());
     }
 
     @Test
@@ -139,7 +139,7 @@ class CompletenessIT extends ScriptedImapTestCase {
         since = Optional.of(LocalDate.of(2024, 1, 1));
         server.deliver("INBOX", ScriptedImap.compose("old"), "01-Jan-2020 00:00:00 +0000");
         deliver("INBOX", 4);
-        target.cursors().put("folder INBOX", "0/11 4 3");
+        target.cursors.put("folder INBOX", "0/11 4 3");
         server.answer("INTERNALDATE", "TAG BAD Interrupted\n");
         fail();
         server.behave();
@@ -152,7 +152,7 @@ class CompletenessIT extends ScriptedImapTestCase {
     void aReleasedCursorOfALimitedServerIsRepairedWithoutDoubles() throws IOException {
         server.put("INBOX", 3, ScriptedImap.compose("newest"), MAY);
         sync();
-        target.cursors().put("folder INBOX", "0/11 3");
+        target.cursors.put("folder INBOX", "0/11 3");
         server.limitSearches(1);
         deliver("INBOX", 2);
         sync();

@@ -2,6 +2,7 @@ package datapunk.lake.connections.imap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.connections.source.MemoryTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class MboxBatchProperties {
                     .mapToObj(PARTS::get)
                     .collect(Collectors.joining());
             byte[] bytes = email.getBytes(StandardCharsets.US_ASCII);
-            var target = new RecordingTarget(folder);
+            var target = new MemoryTarget(folder);
             try (var batch =
                     new MboxBatch(target, new DailyBudget(target, DailyBudget.UNLIMITED, InstantSource.system()))) {
                 for (int copy = 0; copy < 4; copy++) {
@@ -45,7 +46,7 @@ class MboxBatchProperties {
                     List.of("From imap Thu Jan 01 00:00:00 +0000 1970\r\nX-Gmail-Labels: Inbox\r\n"
                             + email.replaceAll("(?md)^(>*From )", ">$1")
                             + (email.endsWith("\n") ? "\r\n" : "\r\n\r\n")),
-                    target.imported(),
+                    target.imported,
                     "seed " + seed);
         }
     }

@@ -7,6 +7,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionSettings.Kind;
+import datapunk.lake.connections.source.MemoryTarget;
 import datapunk.lake.connections.source.RemoteAccount;
 import datapunk.lake.testkit.ScriptedImap;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Syncs from a scripted server into memory. */
 abstract class ScriptedImapTestCase {
     ScriptedImap server;
-    RecordingTarget target;
+    MemoryTarget target;
     ImapSource source = new ImapSource();
     String password = "secret";
     List<String> chosen = List.of();
@@ -32,7 +33,7 @@ abstract class ScriptedImapTestCase {
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
         server = new ScriptedImap();
-        target = new RecordingTarget(folder);
+        target = new MemoryTarget(folder);
     }
 
     @AfterEach
@@ -63,7 +64,7 @@ abstract class ScriptedImapTestCase {
 
     /** Returns the value of a header of each imported email. */
     List<String> listImported(String header) {
-        return target.imported().stream()
+        return target.imported.stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith(header + ": "))
                 .map(line -> line.substring(header.length() + 2))
@@ -72,7 +73,7 @@ abstract class ScriptedImapTestCase {
 
     /** Returns the last counts, as in "INBOX 2/3 BEFORE_START 1". */
     String showCounts() {
-        return target.counts().stream()
+        return target.counts.stream()
                 .map(count -> count.folder() + " " + count.fetched() + "/" + count.total()
                         + count.leftOut().stream()
                                 .map(some -> " " + some.reason() + " " + some.count())

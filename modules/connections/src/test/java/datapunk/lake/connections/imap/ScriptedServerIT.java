@@ -30,7 +30,7 @@ class ScriptedServerIT extends ScriptedImapTestCase {
         assertEquals(
                 List.of(
                         "From imap Mon May 06 07:08:09 +0000 2024\r\nX-Gmail-Labels: Inbox,Sent,Muy Importante\r\nSubject: a\r\n\r\n\r\n"),
-                target.imported());
+                target.imported);
         assertEquals(
                 List.of(
                         "CONNECT",

@@ -1,7 +1,6 @@
-package datapunk.lake.connections.dav;
+package datapunk.lake.connections.source;
 
 import datapunk.lake.bus.connections.FolderCount;
-import datapunk.lake.connections.source.SyncTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,20 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A lake that keeps its cursors, originals and counts in memory. */
-final class MemoryTarget implements SyncTarget {
-    final Map<String, String> cursors = new HashMap<>();
-    final Map<String, String> originals = new HashMap<>();
-    final List<String> imported = new ArrayList<>();
-    final List<FolderCount> counts = new ArrayList<>();
+public final class MemoryTarget implements SyncTarget {
+    public final Map<String, String> cursors = new HashMap<>();
+    public final Map<String, String> originals = new HashMap<>();
+    public final List<String> imported = new ArrayList<>();
+    public final List<FolderCount> counts = new ArrayList<>();
+    public boolean failsToImport;
     private final Path folder;
     private int epoch;
 
-    MemoryTarget(Path folder) {
+    /** Keeps its files in a folder. */
+    public MemoryTarget(Path folder) {
         this.folder = folder;
     }
 
     /** Makes the next sync a full one. */
-    void startEpoch() {
+    public void startEpoch() {
         epoch++;
     }
 
@@ -57,6 +58,9 @@ final class MemoryTarget implements SyncTarget {
 
     @Override
     public List<String> importFiles(List<NamedFile> files) throws IOException {
+        if (failsToImport) {
+            throw new IOException("The import failed.");
+        }
         List<String> keys = new ArrayList<>();
         for (NamedFile file : files) {
             imported.add(Files.readString(file.path()));
