@@ -195,7 +195,7 @@ class DavSourceIT {
         put("Party", PAST);
         assertEquals("Dentist, Party", sync());
         server.delete("/home/Dentist.ics");
-        server.put("/work/Dentist.ics", toCalendar("Dentist", PAST));
+        server.put("/office/Dentist.ics", toCalendar("Dentist", PAST));
         assertEquals("Dentist", sync());
     }
 }
