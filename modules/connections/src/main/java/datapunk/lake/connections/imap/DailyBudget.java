@@ -43,7 +43,10 @@ final class DailyBudget {
         if (stored != null) {
             for (String entry : stored.split(" ", -1)) {
                 String[] numbers = entry.split("=", 2);
-                spent.put(Long.valueOf(numbers[0]), Long.valueOf(numbers[1]));
+                // An hour in the future comes from a clock that was wrong, and would block the sync until then.
+                long hour = Long.parseLong(numbers[0]);
+                isChanged |= hour > readHour();
+                spent.merge(Math.min(hour, readHour()), Long.valueOf(numbers[1]), Long::sum);
             }
         }
     }

@@ -50,6 +50,22 @@ class ServerLimitsIT extends ScriptedImapTestCase {
     }
 
     @Test
+    void aClockThatWasYearsAheadCostsOneDay() throws IOException {
+        source = new ImapSource(1, () -> now);
+        server.offer("X-GM-EXT-1");
+        server.addFolder("All", "\\All");
+        deliverMegabytes("All", 2);
+        Instant right = now;
+        now = Instant.parse("2036-01-05T10:20:00Z");
+        assertThrows(SyncPostponedException.class, this::sync);
+        now = right;
+        now = assertThrows(SyncPostponedException.class, this::sync).resume();
+        assertEquals(Instant.parse("2026-01-06T11:00:00Z"), now);
+        sync();
+        assertEquals("All 2/2", showCounts());
+    }
+
+    @Test
     void otherServersHaveNoBudget() throws IOException {
         source = new ImapSource(1, () -> now);
         deliverMegabytes("INBOX", 2);
