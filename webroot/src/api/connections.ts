@@ -21,4 +21,4 @@ export const syncConnection = (id: string, full: boolean): Promise<Response> => 
 export const removeConnection = (id: string, data: 'keep' | 'remove'): Promise<Response> => send(`${PATH}/${id}?data=${data}`, { method: 'DELETE' })
 export const listSyncs = (id: string, offset: number, limit: number): Promise<Schemas['Imports']> => getJson(`/api/imports?connection=${id}&offset=${offset}&limit=${limit}`)
 
-export const needsSecret = (c: Connection): boolean => ['secret-needed', 'sign-in-refused', 'sign-in-expired'].includes(c.problem?.code ?? '')
+export const needsSecret = (c: Connection): boolean => ['secret-needed', 'sign-in-refused', 'sign-in-expired', 'sign-in-failed'].includes(c.problem?.code ?? '')

@@ -1,13 +1,17 @@
 package datapunk.lake.acceptance.connections;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.ConnectionClient;
+import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.ScriptedImap;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +62,40 @@ class ProviderLimitsIT {
             lake.database().execute("delete from connection_cursor where key = 'budget'");
             assertEquals("synced", client.sync(id, false));
             assertEquals("All 2 of 2", client.showCounts(id));
+        }
+    }
+
+    /** Many servers refuse a changed password without a response code. */
+    @Test
+    void afterAnUnexplainedRefusalTheCommandTakesANewPassword(@TempDir Path folder) throws IOException {
+        Path data = folder.resolve("data");
+        try (var server = new ScriptedImap();
+                var lake = LakeUnderTest.fresh(data);
+                var program = new LakeProgram(data, lake.database().url())) {
+            var client = new ConnectionClient(lake.url(), lake.token());
+            String id = client.add(JsonObject.of(
+                    "kind",
+                    "imap",
+                    "address",
+                    server.url(),
+                    "user",
+                    "ann",
+                    "password",
+                    "old",
+                    "allowUnencrypted",
+                    true));
+            assertEquals("synced", client.awaitResult(id));
+            server.answer(command -> command.startsWith("LOGIN") && command.contains("old"), "TAG NO Login failed\n");
+            assertEquals("sign-in-failed", client.sync(id, false));
+
+            Path output = folder.resolve("output");
+            Process change = program.begin(output, "connections", "change", id);
+            try (var in = change.outputWriter(UTF_8)) {
+                in.write("new\n");
+            }
+            Await.until("the command has ended", () -> !change.isAlive());
+            assertEquals(0, change.exitValue(), Files.readString(output));
+            assertEquals("synced", client.awaitResult(id));
         }
     }
 }

@@ -103,9 +103,10 @@ final class ConnectionOptions {
         return settings;
     }
 
+    /** A refusal without a reason may pass, but its cause may also be the secret. */
     static boolean needsSecret(JsonObject connection) {
         return connection.getValue("problem") instanceof JsonObject problem
-                && problem.getString("code").matches("secret-needed|sign-in-refused|sign-in-expired");
+                && problem.getString("code").matches("secret-needed|sign-in-(refused|expired|failed)");
     }
 
     /** An empty client ID goes back to a password. */
