@@ -71,13 +71,16 @@ final class ConnectionOptions {
 
     /** Applies the options to a connection, or to just a kind, and asks for the secrets that are needed. */
     JsonObject readSettings(JsonObject old, ConnectionRequests lake, GlobalOptions options) {
-
         String kind = old.getString("kind");
         boolean isIcs = kind.equals("ics");
+        checkServerOptions(old);
+        JsonObject server = preset == null
+                ? JsonObject.of("address", address == null ? old.getString("address", "") : address)
+                : findPreset(kind, lake);
         var settings = new JsonObject()
                 .put("kind", kind)
                 .put("name", name == null ? old.getString("name") : name)
-                .put("address", chooseAddress(old, lake))
+                .put("address", server.getString("address"))
                 .put("user", user == null ? old.getString("user", "") : user)
                 .put("allowUnencrypted", allowUnencrypted == null ? old.getValue("allowUnencrypted") : allowUnencrypted)
                 .put("certificate", certificate == null ? old.getString("certificate") : readFile(certificate))
@@ -87,7 +90,7 @@ final class ConnectionOptions {
                                 ? old.getValue("folders")
                                 : folders.stream().filter(id -> !id.isEmpty()).toList())
                 .put("since", since == null ? old.getString("since") : since.isEmpty() ? null : since)
-                .put("oauth", chooseClient(old));
+                .put("oauth", chooseClient(old, server.getBoolean("needsOauth", false)));
         boolean asks = newSecret
                 || needsSecret(old)
                 || SERVER_FIELDS.stream()
@@ -110,10 +113,10 @@ final class ConnectionOptions {
     }
 
     /** An empty client ID goes back to a password. */
-    private @Nullable JsonObject chooseClient(JsonObject old) {
+    private @Nullable JsonObject chooseClient(JsonObject old, boolean needsOauth) {
         JsonObject stored = old.getValue("oauth") instanceof JsonObject client ? client : JsonObject.of();
         String id = clientId == null ? stored.getString("clientId", "") : clientId;
-        if (id.isEmpty() && (tenant != null || "outlook".equals(preset))) {
+        if (id.isEmpty() && (tenant != null || needsOauth)) {
             throw new UsageException(
                     "Outlook needs --client-id, from your own registration with Microsoft. The manual's page on connections has the steps.");
         }
@@ -122,22 +125,21 @@ final class ConnectionOptions {
                 : JsonObject.of("clientId", id, "tenant", tenant == null ? stored.getString("tenant", "") : tenant);
     }
 
-    private String chooseAddress(JsonObject old, ConnectionRequests lake) {
-        String kind = old.getString("kind");
-        if (kind.equals("ics")) {
+    private void checkServerOptions(JsonObject old) {
+        if (old.getString("kind").equals("ics")) {
             if (address != null || preset != null) {
                 throw new UsageException("An ICS address is a secret. Enter it at the prompt, not as an option.");
             }
         } else if (preset == null ? address == null && !old.containsKey("id") : address != null) {
             throw new UsageException("Use either --address or --preset.");
         }
-        if (preset == null) {
-            return address == null ? old.getString("address", "") : address;
-        }
-        var servers = new TreeMap<String, String>();
+    }
+
+    private JsonObject findPreset(String kind, ConnectionRequests lake) {
+        var servers = new TreeMap<String, JsonObject>();
         lake.list("presets").stream()
                 .filter(one -> kind.equals(one.getString("kind")))
-                .forEach(one -> servers.put(one.getString("id"), one.getString("address")));
+                .forEach(one -> servers.put(one.getString("id"), one));
         return Optional.ofNullable(servers.get(preset))
                 .orElseThrow(() -> new UsageException(
                         "The presets for " + kind + " are " + String.join(", ", servers.keySet()) + "."));
