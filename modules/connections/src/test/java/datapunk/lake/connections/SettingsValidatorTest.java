@@ -18,7 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsValidatorTest {
     private static ConnectionSettings describe(Kind kind, String address, String password, boolean allowUnencrypted) {
         return new ConnectionSettings(
-                kind, "", address, "ann", password, allowUnencrypted, "", List.of(), Optional.empty());
+                kind,
+                "",
+                address,
+                "ann",
+                password,
+                allowUnencrypted,
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     @ParameterizedTest

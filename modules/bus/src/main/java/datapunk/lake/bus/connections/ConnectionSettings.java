@@ -31,20 +31,6 @@ public record ConnectionSettings(
         folders = List.copyOf(folders);
     }
 
-    /** Creates settings without OAuth. */
-    public ConnectionSettings(
-            Kind kind,
-            String name,
-            String address,
-            String user,
-            String password,
-            boolean allowUnencrypted,
-            String certificate,
-            List<String> folders,
-            Optional<LocalDate> since) {
-        this(kind, name, address, user, password, allowUnencrypted, certificate, folders, since, Optional.empty());
-    }
-
     /** Returns these settings with another password. */
     public ConnectionSettings withPassword(String other) {
         return new ConnectionSettings(

@@ -86,6 +86,7 @@ class HttpSessionIT {
                 allowUnencrypted,
                 certificate,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         return new RemoteAccount(settings, address -> address.getHostAddress().equals("127.0.0.1"));
     }
@@ -193,7 +194,16 @@ class HttpSessionIT {
     void onlyARefusedPasswordIsFinal(int status, String password, String code) throws IOException {
         String url = serve("127.0.0.1", exchange -> exchange.sendResponseHeaders(status, -1));
         var settings = new ConnectionSettings(
-                ConnectionSettings.Kind.ICS, "", url, password, password, true, "", List.of(), Optional.empty());
+                ConnectionSettings.Kind.ICS,
+                "",
+                url,
+                password,
+                password,
+                true,
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
         assertFails(code, new IcsSource(), new RemoteAccount(settings, InetAddress::isLoopbackAddress));
     }
 

@@ -68,6 +68,7 @@ final class ScriptedDav implements AutoCloseable {
                 true,
                 "",
                 List.of(chosen),
+                Optional.empty(),
                 Optional.empty());
         return new RemoteAccount(settings, InetAddress::isLoopbackAddress);
     }

@@ -42,7 +42,8 @@ abstract class ScriptedImapTestCase {
     }
 
     RemoteAccount describe() {
-        var settings = new ConnectionSettings(Kind.IMAP, "", server.url(), "ann", password, true, "", chosen, since);
+        var settings = new ConnectionSettings(
+                Kind.IMAP, "", server.url(), "ann", password, true, "", chosen, since, Optional.empty());
         return new RemoteAccount(settings, InetAddress::isLoopbackAddress);
     }
 
