@@ -71,6 +71,7 @@
     <parquet-floor.version>2.3</parquet-floor.version>
     <zstd.version>1.5.7-28</zstd.version>
     <jsoup.version>1.24.1</jsoup.version>
+    <rtfparserkit.version>1.16.0</rtfparserkit.version>
     <biweekly.version>0.6.8</biweekly.version>
     <vinnie.version>2.0.2</vinnie.version>
     <html-sanitizer.version>20260101.1</html-sanitizer.version>
@@ -276,6 +277,11 @@
         <groupId>org.jsoup</groupId>
         <artifactId>jsoup</artifactId>
         <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.joniles</groupId>
+        <artifactId>rtfparserkit</artifactId>
+        <version>${rtfparserkit.version}</version>
       </dependency>
       <dependency>
         <groupId>net.sf.biweekly</groupId>

@@ -24,6 +24,10 @@
       <artifactId>lake-objects</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.joniles</groupId>
+      <artifactId>rtfparserkit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-store</artifactId>
       <scope>test</scope>

@@ -20,7 +20,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.IOUtils;
 
-/** Reads a large office file in a process of its own, so that no attachment can fill the lake's heap. */
+/** Reads a large office or RTF file in a process of its own, so that no attachment can fill the lake's heap. */
 final class OfficeProcess {
     private static final int MAX_BYTES_IN_HEAP = 3 << 20;
 
@@ -28,8 +28,8 @@ final class OfficeProcess {
 
     /** Reads the file in the current folder, given its type and the limit. */
     static void main(String[] arguments) throws IOException {
-        Extraction read = OfficeExtractor.extract(
-                Path.of(DocumentTools.INPUT), FileType.valueOf(arguments[0]), Integer.parseInt(arguments[1]));
+        Extraction read =
+                read(Path.of(DocumentTools.INPUT), FileType.valueOf(arguments[0]), Integer.parseInt(arguments[1]));
         Files.write(
                 Path.of(DocumentTools.OUTPUT),
                 new JsonArray()
@@ -45,8 +45,8 @@ final class OfficeProcess {
     /** Reads a small file in this process, because starting Java takes much longer. */
     static Extraction extract(Path folder, FileType type, int limit, Duration timeLimit) throws IOException {
         Path file = folder.resolve(DocumentTools.INPUT);
-        if (Files.size(file) <= MAX_BYTES_IN_HEAP && !isLargeInside(file)) {
-            return OfficeExtractor.extract(file, type, limit);
+        if (Files.size(file) <= MAX_BYTES_IN_HEAP && !(isZip(file) && isLargeInside(file))) {
+            return read(file, type, limit);
         }
         String classPath = Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))
@@ -67,6 +67,16 @@ final class OfficeProcess {
                 read.getInteger(2),
                 read.getBoolean(3),
                 read.getInstant(4));
+    }
+
+    private static Extraction read(Path file, FileType type, int limit) throws IOException {
+        return isZip(file) ? OfficeExtractor.extract(file, type, limit) : RichTextExtractor.extract(file, limit);
+    }
+
+    private static boolean isZip(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.read() == 'P';
+        }
     }
 
     /** Unpacks the parts to measure them, because the sizes in the directory may be false. */

@@ -43,14 +43,11 @@ record TextExtractor(DocumentTools tools) {
             head = new ContentHead(in.readNBytes(HEAD_BYTES));
         }
         String start = head.latin1(MAX_SIGNATURE_OFFSET);
-        if (start.startsWith("PK\3\4")) {
+        if (start.startsWith("PK\3\4") || start.startsWith("{\\rtf")) {
             return OfficeProcess.extract(folder, type, limit, tools.timeLimit());
         }
-        if (start.startsWith("{\\rtf")) {
-            RichTextCells.separate(file);
-        }
-        if (start.startsWith(OLE) || start.startsWith("{\\rtf")) {
-            return readLegacy(folder, start.startsWith(OLE) ? type : FileType.WORD, limit);
+        if (start.startsWith(OLE)) {
+            return readLegacy(folder, type, limit);
         }
         if (start.startsWith("%PDF") || (type == FileType.PDF && start.contains("%PDF-"))) {
             return readPdf(folder, limit);

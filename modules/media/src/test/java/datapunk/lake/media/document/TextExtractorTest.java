@@ -43,7 +43,7 @@ class TextExtractorTest {
         try (var zip = new ZipOutputStream(bytes)) {
             for (int i = 0; i < namesAndParts.length; i += 2) {
                 zip.putNextEntry(new ZipEntry(namesAndParts[i]));
-                zip.write(namesAndParts[i + 1].getBytes(UTF_8));
+                zip.write(("<root>" + namesAndParts[i + 1] + "</root>").getBytes(UTF_8));
             }
         }
         return bytes.toString(ISO_8859_1);
@@ -63,7 +63,7 @@ class TextExtractorTest {
                         "word/footer1.xml",
                         "<w:p><w:t>Müller &amp; Co</w:t></w:p>",
                         "docProps/core.xml",
-                        "<dcterms:created a='b'>2021-03-04T23:00:00Z<",
+                        "<dcterms:created a='b'>2021-03-04T23:00:00Z</dcterms:created>",
                         "word/document.xml",
                         "<w:tr><w:tc><w:p><w:t>To</w:t><w:t>tal</w:t></w:p></w:tc>"
                                 + "<w:tc><w:p><w:delText>9</w:delText><w:t>12</w:t></w:p></w:tc></w:tr>"));
@@ -100,8 +100,8 @@ class TextExtractorTest {
     void listsOfPasswordsHaveNoText() throws IOException {
         String sheet = "site;password;|shop;hunter;|"
                 .replace(";", "<table:table-cell/>")
-                .replace("|", "</table:table-row>");
-        Extraction read = extract(FileType.SPREADSHEET, zip("content.xml", sheet + "</table:table>"));
+                .replace("|", "<table:table-row/>");
+        Extraction read = extract(FileType.SPREADSHEET, zip("content.xml", "<table:table>" + sheet + "</table:table>"));
         assertEquals(List.of(TextState.SECRET, ""), List.of(read.state(), read.text()));
         assertEquals(
                 Extraction.withoutText(TextState.SECRET),
@@ -203,10 +203,48 @@ class TextExtractorTest {
     }
 
     @Test
-    void catdocReadsRichText() throws IOException {
+    void aSlideHasItsNotesAndChartsAndItsPlaceInThePresentation() throws IOException {
+        String link = "<Relationship Id='%s' Type='http://example.org/%s' Target='%s'/>";
+        String file = zip(
+                "ppt/presentation.xml",
+                "<p:sldId id='1' r:id='b'/><p:sldId r:id='a' id='2'/>",
+                "ppt/_rels/presentation.xml.rels",
+                link.formatted("a", "slide", "slides/slide1.xml")
+                        + link.formatted("b", "slide", "/ppt/slides/slide2.xml"),
+                "ppt/slides/slide1.xml",
+                "<a:t>last</a:t>",
+                "ppt/slides/slide2.xml",
+                "<a:t>first</a:t>",
+                "ppt/slides/_rels/slide2.xml.rels",
+                link.formatted("a", "notesSlide", "../notes.xml") + link.formatted("b", "chart", "../chart.xml"),
+                "ppt/notes.xml",
+                "<a:t>note</a:t>",
+                "ppt/chart.xml",
+                "<c:pt><c:v>label</c:v></c:pt><c:numCache><c:pt><c:v>0.3333</c:v></c:pt></c:numCache>");
         assertEquals(
-                "Grüße",
-                extract(FileType.WORD, "{\\rtf1\\ansi\\ansicpg1252 Gr\\'fc\\'dfe\\par}")
+                List.of("first\n\nnote\n\nlabel", "last"),
+                extract(FileType.PRESENTATION, file).splitPages());
+    }
+
+    @Test
+    void xmlIsReadWithAnyPrefixAndUpToItsDamage() throws IOException {
+        String paragraph = "<x:p><x:t a='>'><![CDATA[a < b]]> &#252;</x:t><!-- <x:t>no</x:t> --></x:p>";
+        assertEquals(
+                new Extraction(TextState.READY, "a < b ü", 0, false, null),
+                extract(FileType.WORD, zip("word/document.xml", paragraph)));
+        assertEquals(
+                new Extraction(TextState.READY, "a < b ü", 0, true, null),
+                extract(FileType.WORD, zip("word/document.xml", paragraph + "<x:p")));
+        assertEquals(
+                TextState.DAMAGED,
+                extract(FileType.WORD, zip("word/document.xml", "<<")).state());
+        assertEquals(
+                "Text\n\nFooter",
+                extract(FileType.WORD, zip("content.xml", "<text:p>Text</text:p>", "styles.xml", "<p>Footer</p>"))
+                        .text());
+        assertEquals(
+                "One two\nthree",
+                extract(FileType.WORD, zip("a.xhtml", "<html xmlns='x'><head><title/></head>One&nbsp;two<br/>three"))
                         .text());
     }
 
@@ -232,7 +270,8 @@ class TextExtractorTest {
         assertEquals(List.of("poppler-utils", "catdoc", "tesseract-ocr"), tools.listMissing());
         assertEquals(TextState.NEEDS_POPPLER, extract(FileType.PDF, "%PDF-1.4").state());
         assertEquals(
-                TextState.NEEDS_CATDOC, extract(FileType.WORD, "{\\rtf1 a}").state());
+                TextState.NEEDS_CATDOC,
+                extract(FileType.WORD, "\u00d0\u00cf\u0011\u00e0").state());
     }
 
     @Test

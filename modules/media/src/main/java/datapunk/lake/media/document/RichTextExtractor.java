@@ -1,0 +1,155 @@
+package datapunk.lake.media.document;
+
+import com.rtfparserkit.parser.RtfListenerAdaptor;
+import com.rtfparserkit.parser.RtfStreamSource;
+import com.rtfparserkit.parser.standard.StandardRtfParser;
+import com.rtfparserkit.rtf.Command;
+import com.rtfparserkit.rtf.CommandType;
+import datapunk.lake.bus.media.DocumentSummary.FileType;
+import datapunk.lake.bus.media.DocumentSummary.TextState;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Pattern;
+
+/**
+ * Reads RTF. RTF Parser Kit decodes the characters, and this class decides which of them are shown. RTF nests groups in
+ * braces, and a <em>destination</em> says what its group holds: {@code {\footer Page 1}} is text, but {@code {\fonttbl
+ * Arial}} is not. Unknown destinations begin with {@code \*} and are skipped.
+ */
+final class RichTextExtractor extends RtfListenerAdaptor {
+    private static final int MAX_DEPTH = 1000;
+
+    /** The destinations whose text continues the line. Those that begin with m are the parts of a formula. */
+    private static final Pattern INLINE = Pattern.compile("rtf|field|fldrslt|object|result|shp(grp|inst)?|do|upr|ud"
+            + "|listtext|pntext|nesttableprops|m(?!ailmerge|mathPict)\\w*+(?<!Pr)");
+
+    /** The destinations whose text stands apart: headers, footers, notes and text boxes. */
+    private static final Pattern APART = Pattern.compile("(header|footer)[flr]?|footnote|annotation|shptxt|dptxbxtext");
+
+    private final PageCollector pages;
+    private final Deque<Group> outer = new ArrayDeque<>();
+    private Group group = new Group();
+    private boolean isComplete;
+
+    /** What applies from a command to the end of its group. */
+    private static final class Group {
+        private boolean isSkipped;
+        private boolean isDeleted;
+        private boolean isInTable;
+        private boolean isApart;
+
+        private Group createInner() {
+            var inner = new Group();
+            inner.isSkipped = isSkipped;
+            inner.isDeleted = isDeleted;
+            inner.isInTable = isInTable;
+            return inner;
+        }
+    }
+
+    /** Some programs name a code page that does not exist, such as 0. The fonts then say which one applies. */
+    private static final class LenientParser extends StandardRtfParser {
+        @Override
+        public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
+            try {
+                super.processCommand(command, parameter, hasParameter, optional);
+            } catch (IllegalArgumentException e) {
+                if (command != Command.ansicpg) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private RichTextExtractor(PageCollector pages) {
+        this.pages = pages;
+    }
+
+    /** Reads a file up to its end, or up to the first damage. */
+    static Extraction extract(Path file, int limit) throws IOException {
+        var extractor = new RichTextExtractor(new PageCollector(limit));
+        var parser = new LenientParser();
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            try {
+                parser.parse(new RtfStreamSource(new RichTextWithoutPictures(in)), extractor);
+            } catch (IOException | RuntimeException _) {
+                // The library reports damage with several unchecked exceptions, and still holds its last few events.
+                extractor.flush(parser);
+            }
+        }
+        Extraction read = extractor.pages.cutIf(!extractor.isComplete).finish(FileType.WORD, null);
+        return extractor.isComplete || read.state() != TextState.EMPTY
+                ? read
+                : Extraction.withoutText(TextState.DAMAGED);
+    }
+
+    private void flush(StandardRtfParser parser) {
+        if (outer.size() <= MAX_DEPTH / 2) {
+            parser.processDocumentEnd();
+        }
+    }
+
+    @Override
+    public void processGroupStart() {
+        if (outer.size() >= MAX_DEPTH) {
+            throw new IllegalStateException("The groups are nested too deeply.");
+        }
+        outer.push(group);
+        group = group.createInner();
+    }
+
+    @Override
+    public void processGroupEnd() {
+        if (group.isApart) {
+            endParagraph();
+        }
+        group = outer.isEmpty() ? group : outer.pop();
+        isComplete |= outer.isEmpty();
+    }
+
+    @Override
+    public void processString(String text) {
+        // Some programs close the outermost group too early, so text after it counts as well.
+        if (!group.isSkipped && !group.isDeleted) {
+            pages.add(text);
+        }
+    }
+
+    @Override
+    public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
+        if (optional || command.getCommandType() == CommandType.Destination) {
+            enterDestination(command.getCommandName());
+        }
+        switch (command) {
+            case optionalcommand -> group.isSkipped = true;
+            case deleted -> group.isDeleted = !hasParameter || parameter != 0;
+            case plain -> group.isDeleted = false;
+            case intbl -> group.isInTable = true;
+            case pard -> group.isInTable = false;
+            case par, line -> endParagraph();
+            case row, nestrow, sect, page, column -> processString("\n");
+            case tab, cell, nestcell -> processString("\t");
+            case nonbreakingspace -> processString(" ");
+            case nonbreakinghyphen -> processString("-");
+            default -> {}
+        }
+    }
+
+    private void enterDestination(String name) {
+        if (APART.matcher(name).matches()) {
+            group.isApart = true;
+            endParagraph();
+        } else if (!INLINE.matcher(name).matches()) {
+            group.isSkipped = true;
+        }
+    }
+
+    /** The cells of a row stay on one line, so that a password is masked after its label. */
+    private void endParagraph() {
+        processString(group.isInTable ? "\t" : "\n");
+    }
+}
