@@ -118,6 +118,21 @@ class PersonResolutionIT {
     }
 
     @Test
+    void twoFormsOfOneMobileNumberAreOnePersonWithAndWithoutACard() throws Exception {
+        load(
+                files.writeCards("Bia Luz\nTEL:+55 31 99555 0144"),
+                files.writeWhatsApp("Team", "+55 31 9555-0144", "+52 1 55 5555 0142", "+52 1 33 5555 0142"),
+                files.writeText("+525555550142", true),
+                files.writeText("5555550142", false));
+        assertEquals(1, read("Bia Luz").records());
+        assertEquals(3, read("+525555550142").records());
+        assertEquals(
+                read("+525555550142").person().id(),
+                read("+5215555550142").person().id());
+        assertEquals(1, read("+5213355550142").records());
+    }
+
+    @Test
     void anAmbiguousNameCountsOnlyAfterAnEdit() throws Exception {
         load(
                 files.writeCards(MAJA, "Maja Holm\nEMAIL:other@example.com", "Ida"),

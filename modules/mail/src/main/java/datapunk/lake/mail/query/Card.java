@@ -51,7 +51,9 @@ record Card(
                 .map(PHONE::matcher)
                 .filter(line -> line.matches() && !DATE.matcher(line.group(1)).matches())
                 .map(line -> folded + NOT_DIGITS.matcher(line.group(1)).replaceAll(""));
-        return Stream.of(addresses(), phones, Stream.of(folded + text))
+        Stream<String> unified = phones().filter(PhoneNumber::isInternational)
+                .map(number -> folded + MobileForms.unify(number.digits()));
+        return Stream.of(addresses(), phones, unified, Stream.of(folded + text))
                 .flatMap(keys -> keys)
                 .toList();
     }

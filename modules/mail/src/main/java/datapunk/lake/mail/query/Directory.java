@@ -94,7 +94,12 @@ final class Directory {
                 .findFirst()
                 .orElse(List.of());
         List<PhoneNumber> numbers = best.stream().map(Phone::number).distinct().toList();
-        if (numbers.stream().anyMatch(a -> numbers.stream().anyMatch(b -> a.compare(b) == PhoneNumber.Match.NONE))) {
+        // Two national forms of one number match only through its country.
+        boolean isCertain = number.isInternational()
+                && numbers.stream().allMatch(one -> one.compare(number) != PhoneNumber.Match.END);
+        if (!isCertain
+                && numbers.stream()
+                        .anyMatch(a -> numbers.stream().anyMatch(b -> a.compare(b) == PhoneNumber.Match.NONE))) {
             return List.of();
         }
         boolean isOutdated = best.stream().allMatch(Phone::isOutdated);

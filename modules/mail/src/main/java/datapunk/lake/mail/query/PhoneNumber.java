@@ -1,5 +1,8 @@
 package datapunk.lake.mail.query;
 
+import static com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat.E164;
+
+import com.google.i18n.phonenumbers.NumberParseException;
 import com.google.i18n.phonenumbers.PhoneNumberUtil;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,6 +15,9 @@ import java.util.regex.Pattern;
 record PhoneNumber(String digits) {
     /** A shorter number, such as a short code, matches only itself. */
     private static final int LEAST_DIGITS = 7;
+
+    /** Argentina's 15 can stand right before this many last digits. */
+    private static final int COMMON_DIGITS = 6;
 
     private static final Pattern WRITTEN = Pattern.compile("[+＋]?[\\p{Nd}\\p{Z}\\p{Pd}()/.]{3,40}");
     private static final Pattern DIRECTION_MARKS = Pattern.compile("\\p{Cf}");
@@ -44,26 +50,53 @@ record PhoneNumber(String digits) {
 
     /** What all numbers that match have in common. */
     String end() {
-        return digits.substring(Math.max(0, digits.length() - LEAST_DIGITS));
+        return digits.substring(Math.max(0, digits.length() - COMMON_DIGITS));
     }
 
+    boolean isInternational() {
+        return digits.startsWith("+");
+    }
+
+    /**
+     * Compares two numbers. One without a country is read as it would be dialled in the country of the other. For example,
+     * {@code 011 15 5555 0143} matches {@code +54 11 5555 0143}, because in Argentina it means {@code +54 9 11 5555 0143},
+     * which is another {@linkplain MobileForms form} of that number.
+     */
     Match compare(PhoneNumber other) {
         if (equals(other)) {
             return Match.EXACT;
         }
-        if (!end().equals(other.end())) {
+        if (Math.min(digits.length(), other.digits.length()) < LEAST_DIGITS || !end().equals(other.end())) {
             return Match.NONE;
         }
-        return switch (PhoneNumberUtil.getInstance().isNumberMatch(digits, other.digits)) {
-            case EXACT_MATCH -> Match.EXACT;
-            case NSN_MATCH -> Match.NATIONAL;
-            case SHORT_NSN_MATCH -> isEndOf(other) || other.isEndOf(this) ? Match.END : Match.NONE;
-            case NO_MATCH, NOT_A_NUMBER -> Match.NONE;
-        };
+        if (isInternational()) {
+            return other.compareWithInternational(digits);
+        }
+        if (other.isInternational()) {
+            return compareWithInternational(other.digits);
+        }
+        return isEndOf(other.digits) || other.isEndOf(digits) ? Match.END : Match.NONE;
+    }
+
+    private Match compareWithInternational(String other) {
+        var library = PhoneNumberUtil.getInstance();
+        try {
+            var parsed = library.parse(other, null);
+            String region = library.getRegionCodeForCountryCode(parsed.getCountryCode());
+            String full = MobileForms.unify(library.format(parsed, E164));
+            if (full.equals(MobileForms.unify(library.format(library.parse(digits, region), E164)))) {
+                return isInternational() ? Match.EXACT : Match.NATIONAL;
+            }
+            // Within an area of Argentina, a mobile number is dialled with 15 and without the area code.
+            boolean isLocal = region.equals("AR") && digits.startsWith("15") && full.endsWith(digits.substring(2));
+            return isLocal || isEndOf(other) || isEndOf(full) ? Match.END : Match.NONE;
+        } catch (NumberParseException _) {
+            return Match.NONE;
+        }
     }
 
     /** A number with a country or a trunk prefix is complete, so it is not the end of another. */
-    private boolean isEndOf(PhoneNumber other) {
-        return !digits.startsWith("0") && !digits.startsWith("+") && other.digits.endsWith(digits);
+    private boolean isEndOf(String other) {
+        return !digits.startsWith("0") && !isInternational() && other.endsWith(digits);
     }
 }

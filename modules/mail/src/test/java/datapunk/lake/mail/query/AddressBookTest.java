@@ -52,6 +52,48 @@ class AddressBookTest {
         assertEquals(expected, name(book(card("Ada", written)), address));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            +52 55 5555 0142       | +5215555550142 | Ada
+            55 5555 0142           | +5215555550142 | Ada
+            044 55 5555 0142       | +5215555550142 | Ada
+            01 55 5555 0142        | +525555550142  | Ada
+            +52 33 5555 0142       | +5215555550142 | nobody
+            +1 555 555 0142        | +5215555550142 | nobody
+            +54 11 5555 0143       | +5491155550143 | Ada
+            +54 11 15 5555 0143    | +5491155550143 | Ada
+            011 15 5555-0143       | +541155550143  | Ada
+            011 5555-0143          | +5491155550143 | Ada
+            15 5555-0143           | +5491155550143 | Ada
+            02966 15 55-0143       | +5492966550143 | Ada
+            0351 15 555-0143       | +5491155550143 | nobody
+            +55 31 99555 0144      | +553195550144  | Ada
+            (31) 99555-0144        | +553195550144  | Ada
+            0 21 31 9555-0144      | +5531995550144 | Ada
+            99555-0144             | +553195550144  | Ada
+            +55 11 99555 0144      | +553195550144  | nobody
+            +55 31 98555 0144      | +553195550144  | nobody
+            +55 31 93555 0144      | +553135550144  | nobody
+            +225 07 08 55 01 45    | +22508550145   | Ada
+            +225 05 08 55 01 45    | +22508550145   | nobody
+            01 97 55 01 46         | +22997550146   | Ada
+            +237 6 77 55 01 47     | +23777550147   | Ada
+            +49 1171 2345678       | +491712345678  | nobody
+            345678                 | +491712345678  | nobody
+            +999 171 2345678       | +491712345678  | nobody
+            """)
+    void twoFormsOfOneMobileNumberMatchInBothDirections(String one, String other, String expected) {
+        assertEquals(expected, name(book(card("Ada", one)), other));
+        assertEquals(expected, name(book(card("Ada", other)), one));
+    }
+
+    @Test
+    void cardsWithSeveralFormsOfOneNumberAreOneContact() {
+        assertEquals("Leo", name(book(card("Leo", "011 15 5555-0143\n11 5555-0143")), "+5491155550143"));
+        assertEquals(
+                "Ana", name(book(card("Ana", "+52 55 5555 0142"), card("Ana", "+52 1 55 5555 0142")), "+525555550142"));
+    }
+
     @Test
     void theNationalAndTheInternationalNotationOfEveryCountryMatch() {
         var library = PhoneNumberUtil.getInstance();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class PersonResolver {
     /** All spellings of a number end with this many equal digits. */
-    private static final int COMMON_DIGITS = 7;
+    private static final int COMMON_DIGITS = 6;
 
     private final LinkedContacts contacts;
     private final AliasCensus.Result census;
@@ -116,15 +116,22 @@ final class PersonResolver {
                 : Optional.empty();
     }
 
-    /** A number without a country is the one international number that it matches, unless the user has decided. */
+    /**
+     * A number is the one international number that it matches, unless the user has decided. Of several forms of that
+     * number, one that the user has edited stands for all, and otherwise the first by its digits.
+     */
     private PersonId findFullNumber(PersonId alias) {
-        if (alias.type() != PersonId.Type.PHONE || alias.text().startsWith("+") || contacts.isEdited(alias)) {
+        if (alias.type() != PersonId.Type.PHONE || contacts.isEdited(alias)) {
             return alias;
         }
         List<PersonId> matches = internationalNumbers.getOrDefault(takeLastDigits(alias), List.of()).stream()
                 .filter(other -> contacts.index().isSameNumber(alias, other))
+                .sorted(Comparator.comparing((PersonId other) -> !contacts.isEdited(other))
+                        .thenComparing(PersonId::text))
                 .toList();
-        return matches.size() == 1 ? matches.getFirst() : alias;
+        boolean isOneNumber = !matches.isEmpty()
+                && matches.stream().allMatch(other -> contacts.index().isSameNumber(matches.getFirst(), other));
+        return isOneNumber ? matches.getFirst() : alias;
     }
 
     private static String takeLastDigits(PersonId number) {
