@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 final class HealthConnect {
     private record Metric(ObservationKind kind, String field) {}
 
+    private record Mean(String field, String unit) {}
+
     /** Heart rate variability is missing because it is RMSSD here, and the lake's series is SDNN. */
     private static final Map<String, Metric> METRICS = Map.ofEntries(
             Map.entry("steps", new Metric(ObservationKind.STEPS, "count")),
@@ -55,6 +57,11 @@ final class HealthConnect {
             "°C",
             "ml_per_kg_per_min",
             "mL/min·kg");
+
+    /** The field and unit of the mean, for those of the other lists that can have a lower resolution. */
+    private static final Map<String, Mean> MEANS = Map.of(
+            "heart_rate_variability", new Mean("avg", "ms"),
+            "skin_temperature", new Mean("avg_delta_celsius", "°C"));
 
     /** The phases in the order of Health Connect's stage numbers, of which 0 means unknown. */
     private static final List<SleepPhase> PHASES = List.of(
@@ -109,7 +116,14 @@ final class HealthConnect {
                 record.put("value", entry.get(field));
                 record.put("unit", new JsonTree.TextNode(UNITS.getOrDefault(field, "")));
             });
-            record.emitItem(ObservationKind.MEASURE, StatedValues.words(list), record.takeSpan(0));
+            Span span = record.takeSpan(0);
+            Mean mean = MEANS.get(list);
+            if (mean != null && entry.get(mean.field()).isPresent()) {
+                record.fixIdentity();
+                record.put("value", entry.get(mean.field()));
+                record.put("unit", new JsonTree.TextNode(mean.unit()));
+            }
+            record.emitItem(ObservationKind.MEASURE, StatedValues.words(list), span);
         }
     }
 

@@ -26,6 +26,7 @@ final class HealthRecord {
     private final Elements elements;
     private final int index;
     private boolean isRejected;
+    private Optional<String> identity = Optional.empty();
 
     /**
      * Begins the next element.
@@ -92,6 +93,11 @@ final class HealthRecord {
         fields.put(name, value);
     }
 
+    /** Keeps the attributes that are added from now on out of its ID, which an earlier release has given without them. */
+    void fixIdentity() {
+        identity = Optional.ofNullable(fields.rest());
+    }
+
     void reject(String reason, String field) {
         if (!isRejected) {
             elements.reject(reason, field, index, fields.fragment());
@@ -127,6 +133,6 @@ final class HealthRecord {
     /** Tells apart the records of one time. The last digits of a sum can change each time that it is sent. */
     private String identify(String attributes) {
         OptionalDouble quantity = source.get("qty").number();
-        return quantity.isPresent() ? Float.toString((float) quantity.getAsDouble()) : attributes;
+        return quantity.isPresent() ? Float.toString((float) quantity.getAsDouble()) : identity.orElse(attributes);
     }
 }

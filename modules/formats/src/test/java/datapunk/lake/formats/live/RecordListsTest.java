@@ -26,6 +26,12 @@ class RecordListsTest {
 
     /** Returns the records, followed by the reason of the first rejection. */
     private static List<String> read(App app, String grouping, String body) {
+        FoundRecords found = find(app, grouping, body);
+        return Stream.concat(found.records().stream().map(RecordListsTest::describe), found.firstReason().stream())
+                .toList();
+    }
+
+    private static FoundRecords find(App app, String grouping, String body) {
         var found = new FoundRecords();
         var message = new Message(
                 body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
@@ -35,8 +41,7 @@ class RecordListsTest {
                 App.OTHER,
                 0);
         new MessageReader().read(message, MessageSettings.of(app), _ -> found);
-        return Stream.concat(found.records().stream().map(RecordListsTest::describe), found.firstReason().stream())
-                .toList();
+        return found;
     }
 
     private static String describe(SourceRecord record) {
@@ -102,6 +107,20 @@ class RecordListsTest {
                 'sleep':[{'session_end_time':'2024-06-01T11:00:00Z','duration_seconds':3600,'stages':[{'stage':'5',HOUR}]}]}
                 """.replace(
                                 "HOUR", "'start_time':'2024-06-01T10:00:00Z','end_time':'2024-06-01T11:00:00Z'")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "heart_rate_variability, avg, ms, Heart rate variability",
+        "skin_temperature, avg_delta_celsius, °C, Skin temperature"
+    })
+    void aMeanOfHealthConnectHasAValueAndAUnitAndKeepsItsId(String list, String field, String unit, String title) {
+        String body = "{'app_version':'1','%s':[{'time':'2024-06-01T10:00:00Z','%s':1.5}]}".formatted(list, field);
+        var item = (ItemRecord)
+                find(App.HEALTH_CONNECT_WEBHOOK, "", body).records().getFirst();
+
+        assertEquals("{\"%s\":1.5,\"unit\":\"%s\",\"value\":1.5}".formatted(field, unit), item.attributes());
+        assertEquals(ItemRecord.key(title, item.span().end(), "{\"" + field + "\":1.5}"), item.key());
     }
 
     @Test
