@@ -35,6 +35,7 @@ class PlayRankingIT {
     private final Random random = new Random(1);
     private final JsonArray history = new JsonArray();
     private final JsonArray account = new JsonArray();
+    private final JsonArray listens = new JsonArray();
     private final StringBuilder scrobbles =
             new StringBuilder("uts,utc_time,artist,artist_mbid,album,album_mbid,track,track_mbid\n");
 
@@ -50,14 +51,15 @@ class PlayRankingIT {
             lake.load(
                     owner,
                     exports.write("Streaming_History_Audio_2019.json", history.encode()),
+                    exports.write("listens.json", listens.encode()),
                     exports.write("scrobbles.csv", scrobbles.toString()));
             UUID last = lake.load(owner, exports.write("StreamingHistory_music_0.json", account.encode()));
-            compare(lake, owner, 3);
+            compare(lake, owner, 4);
             String copies =
                     toText(lake.ask(StoreApi.ANSWER, new EntryQuestions.PlayCopies(owner, Period.ALWAYS, "UTC")));
             assertFalse(new JsonObject(copies).getJsonArray("copies").isEmpty());
             lake.undo(owner, last);
-            compare(lake, owner, 2);
+            compare(lake, owner, 3);
 
             var scans = new AtomicInteger();
             lake.addCallListener((address, _, _) -> scans.addAndGet(address.equals(StoreApi.ANSWER.address()) ? 1 : 0));
@@ -111,6 +113,11 @@ class PlayRankingIT {
         history.add(play);
         if (random.nextBoolean()) {
             scrobbles.append("%d,,%s,,,,%s,\n".formatted(start / 1000, pick(ARTISTS), title));
+        }
+        while (random.nextInt(3) == 0) {
+            var info = JsonObject.of("submission_client", pick(List.of("Player", "Importer")), "duration", 100);
+            var track = JsonObject.of("artist_name", pick(ARTISTS), "track_name", title, "additional_info", info);
+            listens.add(JsonObject.of("listened_at", start / 1000 + random.nextInt(200), "track_metadata", track));
         }
         if (random.nextInt(3) == 0) {
             account.add(JsonObject.of("endTime", end.substring(0, 16).replace('T', ' '), "msPlayed", millis)

@@ -6,8 +6,10 @@ import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.IndexedActivity;
 import datapunk.lake.timeline.entry.Play;
 import datapunk.lake.timeline.entry.PlayRecord;
+import datapunk.lake.timeline.entry.Scrobble;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -65,14 +67,26 @@ final class Activity implements PlayRecord {
     public String artist() {
         try {
             if (artist == null) {
-                boolean isAudio =
-                        facts.origin().medium().filter(Medium::isAudio).isPresent();
-                artist = isAudio ? Play.nameArtist(snapshot.columns(doc).play().artist()) : "";
+                artist =
+                        isAudio() ? Play.nameArtist(snapshot.columns(doc).play().artist()) : "";
             }
             return artist;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public Optional<Scrobble> findScrobble() {
+        try {
+            return isAudio() ? Optional.of(snapshot.columns(doc).play().scrobble()) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isAudio() {
+        return facts.origin().medium().filter(Medium::isAudio).isPresent();
     }
 
     @Override

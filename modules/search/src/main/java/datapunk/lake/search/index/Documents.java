@@ -67,7 +67,7 @@ public final class Documents {
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "11 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "12 " + String.join(",", Kinds.CODES);
 
     static final String DAY = "day";
 

@@ -8,6 +8,7 @@ import datapunk.lake.model.kind.Medium;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import datapunk.lake.timeline.entry.Play;
+import datapunk.lake.timeline.entry.Scrobble;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -109,7 +110,7 @@ public record IndexedActivity(Origin origin, long likeness, long firstName, long
                 item.key().id(), item.feed(), item.kind(), 0, 0, item.texts().title(), "");
         List<String> people = item.texts().people();
         return Medium.of(item.tags().envelope().getOrDefault("medium", ""))
-                .map(medium -> new Play(entry, medium, people.isEmpty() ? "" : people.getFirst()));
+                .map(medium -> new Play(entry, medium, people.isEmpty() ? "" : people.getFirst(), Scrobble.UNKNOWN));
     }
 
     private static String describeLikeness(FeedItem item) {

@@ -6,6 +6,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.Medium;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.Play;
+import datapunk.lake.timeline.entry.Scrobble;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ import org.apache.lucene.util.BytesRef;
  *
  * @param mayBeCopy whether only the store can tell if it repeats another record at a wrong time
  */
-public record IndexedPlay(String source, Medium medium, boolean mayBeCopy, String artist, String title) {
+public record IndexedPlay(
+        String source, Medium medium, boolean mayBeCopy, Scrobble scrobble, String artist, String title) {
     /** The field that only plays of audio have. */
     public static final String FIELD = "play";
 
@@ -42,6 +44,8 @@ public record IndexedPlay(String source, Medium medium, boolean mayBeCopy, Strin
                 item.feed(),
                 attributes.getOrDefault("medium", ""),
                 mayBeCopy ? "?" : "",
+                attributes.getOrDefault("client", ""),
+                attributes.getOrDefault("trackms", ""),
                 shorten(item.texts().people().stream().findFirst().orElse("")),
                 shorten(item.texts().title()));
         fields.add(new LongPoint(FIELD, item.key().start()));
@@ -58,13 +62,19 @@ public record IndexedPlay(String source, Medium medium, boolean mayBeCopy, Strin
     }
 
     static IndexedPlay decode(BytesRef value) {
-        String[] parts = new String(value.bytes, value.offset, value.length, StandardCharsets.UTF_8).split("\0", 5);
-        return new IndexedPlay(parts[0], Medium.of(parts[1]).orElseThrow(), !parts[2].isEmpty(), parts[3], parts[4]);
+        String[] parts = new String(value.bytes, value.offset, value.length, StandardCharsets.UTF_8).split("\0", 7);
+        var scrobble = new Scrobble(parts[3], parts[4].isEmpty() ? 0 : Long.parseLong(parts[4]));
+        return new IndexedPlay(
+                parts[0], Medium.of(parts[1]).orElseThrow(), !parts[2].isEmpty(), scrobble, parts[5], parts[6]);
     }
 
     /** Returns it in the form in which the records of a play are matched. */
     public Play toPlay(UUID id, long start, long length) {
-        return new Play(new Entry(id, source, ObservationKind.WATCH, start, start + length, title, ""), medium, artist);
+        return new Play(
+                new Entry(id, source, ObservationKind.WATCH, start, start + length, title, ""),
+                medium,
+                artist,
+                scrobble);
     }
 
     /** Returns a name as the top lists have it. */

@@ -41,6 +41,8 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
             when %2$s and s.kind = 'watch' then
            array[concat('medium:', coalesce(i.attributes ->> 'medium', i.attributes ->> 'header')),
                  concat('timealternatives:', i.attributes ->> 'timeAlternatives'),
+                 concat('client:', left(i.attributes #>> '{additional_info,submission_client}', 300)),
+                 concat('trackms:', substring(i.attributes ->> 'trackMs' from '^[0-9]{1,12}$')),
                  concat('profile:', left(i.attributes ->> 'profile', 300)),
                  'background:' || is_background(s.feed, i.attributes, null)]
             when %2$s and is_about_places(s.kind, s.feed, i.attributes, i.body) then array['places:true']

@@ -4,6 +4,7 @@ import datapunk.lake.model.kind.Medium;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param artist empty if it is not known
  */
-public record Play(Entry entry, Medium medium, String artist) implements PlayRecord {
+public record Play(Entry entry, Medium medium, String artist, Scrobble scrobble) implements PlayRecord {
     /** What YouTube appends to an artist to name the channel with their music. */
     private static final String TOPIC = " - Topic";
 
@@ -54,6 +55,11 @@ public record Play(Entry entry, Medium medium, String artist) implements PlayRec
     @Override
     public UUID id() {
         return entry.id();
+    }
+
+    @Override
+    public Optional<Scrobble> findScrobble() {
+        return medium.isAudio() ? Optional.of(scrobble) : Optional.empty();
     }
 
     @Override

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the records of one play in several sources, such as Spotify's two exports and a scrobble. Two different
- * records of one source are always two plays. The order of the records does not matter.
+ * records of one source are two plays, unless they are {@linkplain Scrobble scrobbles} of one. The order of the records
+ * does not matter.
  */
 public final class PlayMatcher<T extends PlayRecord> {
     /** Spotify's start is too late by the length of any pause, and a scrobble may have the start or the end. */
@@ -121,7 +122,7 @@ public final class PlayMatcher<T extends PlayRecord> {
     private boolean join(Candidate known, T record) {
         List<T> play = plays.get(known.position);
         for (int i = 0; i < play.size(); i++) {
-            if (play.get(i).source().equals(record.source())) {
+            if (play.get(i).source().equals(record.source()) && !isScrobbledAgain(play.get(i), record)) {
                 return false;
             }
         }
@@ -131,6 +132,14 @@ public final class PlayMatcher<T extends PlayRecord> {
         known.end = Math.max(known.end, record.end());
         plays.set(known.position, insert(play, record));
         return true;
+    }
+
+    private static boolean isScrobbledAgain(PlayRecord earlier, PlayRecord later) {
+        return Scrobble.isSource(later.source())
+                && earlier.findScrobble()
+                        .flatMap(first -> later.findScrobble()
+                                .filter(second -> first.isSamePlay(second, later.start() - earlier.start())))
+                        .isPresent();
     }
 
     private List<T> insert(List<T> play, T record) {

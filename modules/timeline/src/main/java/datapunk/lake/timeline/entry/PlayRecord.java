@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.entry;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ public interface PlayRecord {
 
     /** The artist, or empty. It is only needed for records that may be of the same play. */
     String artist();
+
+    /** Its origin if it is audio. It is only needed for records of one source that may be of the same play. */
+    Optional<Scrobble> findScrobble();
 
     /** Returns a value that is equal for the same title, but not for audio and video; null without a title. */
     @Nullable

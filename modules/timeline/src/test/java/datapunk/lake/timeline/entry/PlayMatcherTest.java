@@ -13,12 +13,19 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlayMatcherTest {
     private static Play play(String source, long second, long seconds, String artist, String title) {
         var id = UUID.nameUUIDFromBytes((source + second + title).getBytes(StandardCharsets.UTF_8));
         var entry = new Entry(id, source, ObservationKind.WATCH, second * 1000, (second + seconds) * 1000, title, "");
-        return new Play(entry, source.startsWith("netflix") ? Medium.VIDEO : Medium.MUSIC, artist);
+        return new Play(entry, source.startsWith("netflix") ? Medium.VIDEO : Medium.MUSIC, artist, Scrobble.UNKNOWN);
+    }
+
+    private static Play listen(String client, long second, long trackSeconds) {
+        Entry entry = play("listenbrainz", second, 0, "Nena", "Leuchtturm").entry();
+        return new Play(entry, Medium.MUSIC, "Nena", new Scrobble(client, trackSeconds * 1000));
     }
 
     private static List<String> sources(Play... records) {
@@ -60,6 +67,45 @@ class PlayMatcherTest {
         assertEquals(
                 2,
                 sources(play("spotify", 0, 9, "", ""), play("spotify.account", 0, 9, "", ""))
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Importer, 2, 236, 1",
+        "Importer, 237, 236, 1",
+        "Importer, 245, 236, 2",
+        "Importer, 25, 0, 1",
+        "Importer, 120, 0, 2",
+        "Player, 2, 236, 1",
+        "Player, 118, 236, 2",
+        "Player, 20, 0, 2",
+        "Player, 8, 8, 2"
+    })
+    void scrobblesOfOneSourceAreOnePlayUnlessTheyAreARepeat(String client, long second, long length, int plays) {
+        assertEquals(
+                plays,
+                sources(listen("Player", 0, length), listen(client, second, 0)).size());
+    }
+
+    @Test
+    void aRepeatThatTwoClientsReportIsTwoPlays() {
+        assertEquals(
+                List.of("spotify listenbrainz listenbrainz", "listenbrainz listenbrainz"),
+                sources(
+                        play("spotify", 0, 236, "Nena", "Leuchtturm"),
+                        listen("Player", 0, 236),
+                        listen("Importer", 2, 0),
+                        listen("Player", 236, 236),
+                        listen("Importer", 238, 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lastfm, 1", "live.1, 1", "spotify, 2", "google.activity, 2"})
+    void onlyScrobblesCannotBeSecondsApart(String source, int plays) {
+        assertEquals(
+                plays,
+                sources(play(source, 0, 0, "Nena", "One"), play(source, 2, 0, "Nena", "One"))
                         .size());
     }
 

@@ -42,7 +42,7 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
 
     /** The same as a play, if it is one. */
     Optional<Play> play() {
-        return details.play().map(play -> new Play(entry, play.medium(), details.person()));
+        return details.play().map(play -> new Play(entry, play.medium(), details.person(), play.scrobble()));
     }
 
     /** Whether it is a play of music, a podcast or an audiobook. */

@@ -5,6 +5,9 @@ select i.id, 'watch', (select feed from stream where shard_key = $1 and id = $2:
        case when i.medium <> '"music"' then left(i.body, 300) end,
        case when i.people is not null then array[left(i.people[1], 300)] end, null::text[], null::text[],
        case when i.medium is null then (i.attributes - array['subtitles', 'title', 'titleUrl'])::text
+            when i.attributes ? 'additional_info' then
+                jsonb_build_object('medium', i.medium, 'trackMs', i.attributes -> 'trackMs', 'additional_info', jsonb_build_object(
+                    'submission_client', i.attributes #> '{additional_info,submission_client}'))::text
             else '{"medium":' || i.medium::text || '}' end,
        i.t
 from (select distinct on (i.t, i.id) i.t, i.id, i.t_end, i.title, i.body, i.people, i.attributes, i.attributes -> 'medium' as medium
