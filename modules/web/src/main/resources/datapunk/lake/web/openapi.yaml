@@ -4333,6 +4333,19 @@ paths:
         '200':
           description: The field `valid` shows whether the request had a valid key. The user name is a constant.
         default: {$ref: '#/components/responses/Problem'}
+  /1/user/{name}/listens:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [receivers]
+      operationId: listListenBrainzListens
+      x-access: device
+      summary: ListenBrainz-compatible list that multi-scrobbler reads before it sends a play.
+      security: [{deviceKey: []}]
+      responses:
+        '200':
+          description: An empty list for every name and period, because a device key has no read access.
+        default: {$ref: '#/components/responses/Problem'}
   /1/submit-listens:
     post:
       tags: [receivers]

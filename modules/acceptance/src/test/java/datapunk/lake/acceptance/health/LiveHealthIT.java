@@ -212,6 +212,12 @@ class LiveHealthIT {
         assertEquals(
                 false, new JsonObject(get("/1/validate-token", "Token wrong").body()).getBoolean("valid"));
         assertEquals(401, get("/api/listening", "Bearer " + key).statusCode());
+        String listens = "/1/user/robin/listens?count=100&min_ts=1760464800";
+        var payload = new JsonObject(get(listens, "Token " + key).body()).getJsonObject("payload");
+        assertEquals(0, payload.getInteger("count"));
+        assertEquals(0, payload.getJsonArray("listens").size());
+        assertEquals(401, get(listens, "Token wrong").statusCode());
+        assertEquals(404, get("/1/user/robin/playing-now", "Token " + key).statusCode());
         assertEquals(
                 400,
                 http.post("/api/live/devices", JsonObject.of("name", "Ben", "app", "listenbrainz", "own", false))

@@ -196,6 +196,7 @@ final class ReadCases {
                 impersonal("GET /api/health", 200, "It describes the server."),
                 impersonal("GET /api/v1/health", 200, "It is a constant."),
                 impersonal("GET /1/validate-token", 200, "It is a constant."),
+                new Impersonal(Request.of("GET /1/user/{word}/listens").using("phoneKey"), 200, "It is a constant."),
                 impersonal("HEAD /api/v1/health", 200, "It is a constant."),
                 new Impersonal(Request.of("GET /api/v1/users/me").using("phoneKey"), 200, "It is a constant."),
                 impersonal("GET /api/openapi.yaml", 200, "It is a file of the program."),

@@ -54,9 +54,13 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     private static final Reply INVALID_TOKEN = new Reply(200, "application/json", """
             {"code":200,"message":"Token invalid.","valid":false}""");
 
+    /** multi-scrobbler sends no play until it has searched this list for it. A key may not read the real one. */
+    private static final Reply NO_LISTENS = new Reply(200, "application/json", """
+            {"payload":{"count":0,"listens":[],"user_id":"lake","latest_listen_ts":0,"oldest_listen_ts":0}}""");
+
     /** The responses that need a valid key and reveal nothing else. */
-    private static final Map<ReceiverPath, Reply> CONSTANTS =
-            Map.of(ReceiverPath.STATS, NO_STATISTICS, ReceiverPath.USER, ANONYMOUS_USER);
+    private static final Map<ReceiverPath, Reply> CONSTANTS = Map.of(
+            ReceiverPath.STATS, NO_STATISTICS, ReceiverPath.USER, ANONYMOUS_USER, ReceiverPath.LISTENS, NO_LISTENS);
 
     private static final int LONGEST_IDEMPOTENCY_KEY = 255;
     private static final Pattern ENCODINGS = Pattern.compile("(?i)(identity|(x-)?gzip|zstd|utf-8)?");

@@ -31,6 +31,8 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
     static final ReceiverPath USER = new ReceiverPath("/api/v1/users/me", Set.of(HttpMethod.GET), App.DAWARICH, 0);
     static final ReceiverPath TOKEN =
             new ReceiverPath("/1/validate-token", Set.of(HttpMethod.GET), App.LISTENBRAINZ, 0);
+    static final ReceiverPath LISTENS =
+            new ReceiverPath("/1/user/{name}/listens", Set.of(HttpMethod.GET), App.LISTENBRAINZ, 0);
     static final ReceiverPath REITTI_FILE = new ReceiverPath("/api/v2/gpslogger/file", POST, App.GPSLOGGER, 0);
     static final ReceiverPath DAWARICH_OWNTRACKS = new ReceiverPath("/api/v1/owntracks/points", POST, App.OWNTRACKS, 0);
 
@@ -52,6 +54,7 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
             new ReceiverPath("/api/v1/ingest/gpslogger", POST, App.COLOTA, 0),
             REITTI_FILE,
             TOKEN,
+            LISTENS,
             new ReceiverPath("/1/submit-listens", POST, App.LISTENBRAINZ, 0),
             new ReceiverPath("/pub", POST, App.OWNTRACKS, 0),
             new ReceiverPath("/api/webhook/{key}", POST, App.HOME_ASSISTANT, 0),
@@ -90,7 +93,8 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
             if (fixed < 0 && plain.equals(known.template)) {
                 return Optional.of(new Match(known, Map.of()));
             }
-            if (fixed > 0 && plain.regionMatches(0, known.template, 0, fixed)) {
+            String end = known.template.substring(known.template.lastIndexOf('}') + 1);
+            if (fixed > 0 && plain.regionMatches(0, known.template, 0, fixed) && plain.endsWith(end)) {
                 return Optional.of(new Match(known, parts(known.template.substring(fixed), plain.substring(fixed))));
             }
         }
@@ -102,7 +106,9 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
         String[] values = path.split("/", names.length + 1);
         Map<String, String> parts = new HashMap<>();
         for (int i = 0; i < Math.min(names.length, values.length); i++) {
-            parts.put(names[i].substring(1, names[i].length() - 1), Form.decode(values[i]));
+            if (names[i].startsWith("{")) {
+                parts.put(names[i].substring(1, names[i].length() - 1), Form.decode(values[i]));
+            }
         }
         return parts;
     }
