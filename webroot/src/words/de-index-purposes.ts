@@ -76,6 +76,7 @@ export const purposes = {
   item_position_deleted: 'Findet die Fotos, deren Standort gelöscht wurde.',
   item_sender: 'Findet die Unterhaltungen, in denen eine Telefonnummer geschrieben hat.',
   item_sender_name: 'Findet die Unterhaltungen, in denen jemand unter einem Namen geschrieben hat.',
+  item_offline_play: 'Findet die offline gehörten Titel von Spotify, die dessen Kontodaten zur Zeit des Hochladens wiederholen.',
   item_replaced: 'Findet die Fassungen von Einträgen, die ein neuerer Export ersetzt hat.',
   item_start: 'Findet Einträge mit änderbarer Zeit, etwa Termine.',
   item_time: 'Findet die Einträge eines Zeitraums.',

@@ -220,12 +220,33 @@ final class PlaysAndPostsImportIT {
     void anOfflinePlayThatBothExportsHaveCountsOnce() throws IOException {
         lake.switchToNewAccount();
         upload("StreamingHistory0.json", Takeout.file(folder.resolve("account"), """
-    [{"endTime": "2023-04-09 10:00", "artistName": "Ada", "trackName": "Tide", "msPlayed": 90000}]"""));
+    [{"endTime": "2025-04-09 10:00", "artistName": "Ada", "trackName": "Tide", "msPlayed": 90000}]"""));
         upload("endsong_0.json", Takeout.file(folder.resolve("extended"), """
-    [{"ts": "2023-04-09T10:00:41Z", "ms_played": 90000, "master_metadata_track_name": "Tide", "spotify_track_uri": "spotify:track:a",
+    [{"ts": "2025-04-09T10:00:41Z", "ms_played": 90000, "master_metadata_track_name": "Tide", "spotify_track_uri": "spotify:track:a",
       "master_metadata_album_artist_name": "Ada", "offline": true, "offline_timestamp": 1680429600}]"""));
 
         assertEquals(List.of(1_680_429_600_000L), listValues("/api/entries" + DAYS, "entries", "start"));
         assertEquals(List.of(1), listValues("/api/listening", "tracks", "plays"));
+    }
+
+    @Test
+    void aPlayThatTwoClientsOfOneServiceSentCountsOnce() throws IOException {
+        String listen = """
+                {"listened_at": %d, "track_metadata": {"artist_name": "Ada", "track_name": "Tide", \
+                "additional_info": {"submission_client": "%s", "duration": 236}}}
+                """;
+        long start = 1_680_429_600;
+        lake.switchToNewAccount();
+        upload(
+                "4.jsonl",
+                Takeout.file(
+                        folder.resolve("listens"),
+                        listen.formatted(start, "Player")
+                                + listen.formatted(start + 200, "Importer")
+                                + listen.formatted(start + 236, "Player")));
+
+        assertEquals(
+                List.of(1000 * start, 1000 * (start + 236)), listValues("/api/entries" + DAYS, "entries", "start"));
+        assertEquals(List.of(2), listValues("/api/listening", "tracks", "plays"));
     }
 }

@@ -10,6 +10,8 @@ import datapunk.lake.formats.playback.Play;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Span;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -22,8 +24,10 @@ import java.util.regex.Pattern;
 final class SpotifyPlays {
     private static final Pattern URI = Pattern.compile("spotify:(track|episode|chapter|show|audiobook):(\\w+)");
 
-    /** An offline play that is older at its upload is from a device with a wrong clock. */
-    private static final long MAX_OFFLINE_MILLIS = Duration.ofDays(366).toMillis();
+    /** Spotify opened on this day. */
+    private static final long LAUNCH = Instant.parse("2008-10-07T00:00:00Z").toEpochMilli();
+
+    private static final long YEAR = Duration.ofDays(366).toMillis();
 
     private final Sink sink;
     private final IdentityHashMap<Export.Names, Set<String>> read = new IdentityHashMap<>();
@@ -71,12 +75,19 @@ final class SpotifyPlays {
                 .stream()
                 // Exports have seconds or milliseconds, and both must give the same play.
                 .map(time -> time - time % 1000)
-                .filter(time -> time <= uploaded && uploaded - time <= MAX_OFFLINE_MILLIS)
+                .filter(time -> time >= LAUNCH && time <= uploaded && !isAfterReset(time, uploaded))
                 .findFirst();
         if (start.isEmpty()) {
             sink.assumed("Offline plays without a plausible offline_timestamp have the time of their upload.");
         }
         return start;
+    }
+
+    /** A device that has lost its clock starts again on 1 January of a past year, in any zone. */
+    private static boolean isAfterReset(long time, long uploaded) {
+        int dayOfYear =
+                Instant.ofEpochMilli(time).atOffset(ZoneOffset.ofHours(14)).getDayOfYear();
+        return uploaded - time > YEAR && dayOfYear <= 2;
     }
 
     private void write(JsonElement element, Span span, long played, long onlineStart) {

@@ -32,16 +32,16 @@ public final class SpotifyReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 dates offline plays by their start instead of their upload. */
+    /** Version 2 dates offline plays by their start instead of their upload, and version 3 also those older than a year. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
-    /** Version 1 counted an offline play twice if it was uploaded twice. */
+    /** Earlier versions counted an offline play twice if it was uploaded twice. */
     @Override
     public int oldestCorrectVersion() {
-        return 2;
+        return 3;
     }
 
     @Override

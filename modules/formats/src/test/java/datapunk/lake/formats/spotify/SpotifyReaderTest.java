@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SpotifyReaderTest {
@@ -100,7 +101,17 @@ class SpotifyReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"null", "0", "1", "1262304000", "1563009001"})
+    @CsvSource({
+        "1528834200, 2018-06-12T20:10:00Z",
+        "1405195800, 2014-07-12T20:10:00Z",
+        "1546302600, 2019-01-01T00:30:00Z"
+    })
+    void anOfflinePlayKeepsItsTimeHoweverLateItWasUploaded(String timestamp, String start) {
+        assertEquals(List.of(start), times(readUpload(true, timestamp)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "0", "1", "1150000000", "1262304000", "1325347260", "1563009001"})
     void anImplausibleOfflineTimeIsReported(String timestamp) {
         CollectingSink sink = readUpload(true, timestamp);
         assertEquals(List.of("2019-07-13T09:09:00Z"), times(sink));

@@ -102,7 +102,8 @@ public final class Schema {
             "V087_play_kinds",
             "V088_deleted_traces",
             "V089_connection_counts",
-            "V090_connection_oauth");
+            "V090_connection_oauth",
+            "V091_offline_plays");
 
     private Schema() {}
 
