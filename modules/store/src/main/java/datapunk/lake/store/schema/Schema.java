@@ -103,7 +103,8 @@ public final class Schema {
             "V088_deleted_traces",
             "V089_connection_counts",
             "V090_connection_oauth",
-            "V091_offline_plays");
+            "V091_offline_plays",
+            "V092_document_refresh");
 
     private Schema() {}
 
