@@ -16,7 +16,7 @@
 
 <p>
   <a class="link" href={address} data-testid="document-origin">{w.documents.sources[source]}: <bdi>{message ? message.title || w.mail.noSubject : file.name}</bdi></a>
-  <bdi class="dim">{[nameOf(message?.sender ?? ''), formatDay(file)].filter(Boolean).join(' · ')}</bdi>
+  <bdi class="dim">{[nameOf(message?.sender ?? ''), file.timeFrom === 'edit' ? '' : formatDay(file)].filter(Boolean).join(' · ')}</bdi>
 </p>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type DocumentSummary, formatPagePath, readPageImage } from '../api/documents'
-  import { explainState, formatDay } from '../logic/documents'
+  import { explainState, formatDay, formatTitle } from '../logic/documents'
   import { Picture } from '../photos/picture.svelte'
   import { whenVisible } from '../photos/visible'
   import { linkToDocument } from '../state/router.svelte'
@@ -13,12 +13,12 @@
   const picture = new Picture(() => (isWanted && file.hasPreview ? formatPagePath(file.id, 1) : undefined), 256, readPageImage)
 </script>
 
-<a href={linkToDocument(file.id)} title={file.name} data-testid="document" {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>
+<a href={linkToDocument(file.id)} title={formatTitle(file)} data-testid="document" {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>
   <span class="sheet">
     {#if picture.url}<img src={picture.url} alt="" />
     {:else if !file.hasPreview || picture.reason}<span class="excerpt small" class:dim={!file.excerpt} dir="auto" aria-hidden={!!file.excerpt}>{file.excerpt || explainState(file)}</span>{/if}
   </span>
-  <b><bdi>{file.name}</bdi></b>
+  <b><bdi>{formatTitle(file)}</bdi></b>
   <span class="dim small">{[file.source === 'file' ? w.documents.types[file.type] : w.documents.sources[file.source], formatDay(file)].filter(Boolean).join(' · ')}</span>
 </a>
 

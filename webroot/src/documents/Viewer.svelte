@@ -1,19 +1,23 @@
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download'
+  import Pencil from '@lucide/svelte/icons/pencil'
   import X from '@lucide/svelte/icons/x'
   import { type DocumentDetails, readDocument, readOriginal } from '../api/documents'
   import { ApiError, errorText } from '../api/http'
-  import { explainState, formatDay } from '../logic/documents'
+  import { explainState, formatDay, formatTitle } from '../logic/documents'
   import { isTyping } from '../logic/keys'
   import { reasonOf } from '../logic/photos'
   import { formatRoute } from '../logic/url'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
+  import Toasts from '../parts/Toasts.svelte'
   import { saveAs } from '../settings/saveFile'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import { bytes } from '../words/format'
+  import DateSuggestion from './DateSuggestion.svelte'
+  import EditDocument from './EditDocument.svelte'
   import Origin from './Origin.svelte'
   import Pages from './Pages.svelte'
 
@@ -26,6 +30,8 @@
   const loaded = new Loaded<DocumentDetails>({ key: () => id, load: (signal) => readDocument(id, signal), isPending: (found) => found.state === 'pending' })
   let dialog: HTMLDialogElement
   let pages = $state<ReturnType<typeof Pages>>()
+  let editButton = $state<HTMLButtonElement>()
+  let isEditing = $state(false)
   let isDownloading = $state(false)
   let failure = $state('')
 
@@ -42,8 +48,9 @@
     isDownloading = false
   }
 
-  /** The page below must not react to keys. */
+  /** The page below must not react to keys, except to the one for undo. */
   function onkeydown(e: KeyboardEvent) {
+    if (e.key === 'z' && (e.ctrlKey || e.metaKey)) return
     e.stopPropagation()
     if (!(e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || isTyping(e.target) || dialog.querySelector('dialog[open]'))) pages?.handleKey(e)
   }
@@ -51,17 +58,19 @@
 
 <dialog bind:this={dialog} {onclose} {onkeydown} aria-labelledby={titleId} data-testid="document-viewer">
   <div class="title">
-    <h2 id={titleId} title={file?.name}><bdi>{file?.name ?? w.pages.documents}</bdi></h2>
+    <h2 id={titleId} title={file && formatTitle(file)}><bdi>{file ? formatTitle(file) : w.pages.documents}</bdi></h2>
     {#if file}
+      {#if file.type !== 'screenshot'}<button bind:this={editButton} class="button plain icon tool" aria-label={d.edit.open} title={d.edit.open} onclick={() => (isEditing = true)}><Pencil size={20} strokeWidth={1.75} /></button>{/if}
       <button class="button plain icon tool" aria-label={d.download} title={d.download} aria-busy={isDownloading} onclick={() => download(file.name)}><Download size={20} strokeWidth={1.75} /></button>
-      {#if isOwnItem}<ItemActions ids={[id]} title={file.name} iconsOnly ondone={() => dialog?.close()} />{/if}
+      {#if isOwnItem}<ItemActions ids={[id]} title={formatTitle(file)} iconsOnly ondone={() => dialog?.close()} />{/if}
     {/if}
     <button class="button plain icon tool" aria-label={w.close} title={w.close} onclick={() => dialog.close()}><X size={20} strokeWidth={1.75} /></button>
   </div>
   <div class="about small">
     <LoadState of={loaded} />
     {#if file}
-      <p class="dim">{[d.types[file.type], file.bytes > 0 && bytes(file.bytes), !file.message && formatDay(file)].filter(Boolean).join(' · ')}</p>
+      <p class="dim" data-testid="document-facts">{#if file.title}<bdi>{file.name}</bdi> ·{/if} {[d.types[file.type], file.bytes > 0 && bytes(file.bytes), file.timeFrom !== 'message' && formatDay(file)].filter(Boolean).join(' · ')}</p>
+      {#if file.suggestedDate}<DateSuggestion id={file.id} date={file.suggestedDate} onapply={() => editButton?.focus()} />{/if}
       {#if file.message}<Origin {file} />{/if}
       {#if file.copies.length}<details><summary>{d.copies(file.copies.length)}</summary>{#each file.copies as copy, i (i)}<Origin file={copy} />{/each}</details>{/if}
       {#if file.state !== 'ready' || file.truncated}
@@ -71,6 +80,9 @@
     {/if}
   </div>
   {#if file}<Pages bind:this={pages} {file} />{/if}
+  {#if file && isEditing}<EditDocument {file} onclose={() => (isEditing = false)} />{/if}
+  <!-- The viewer covers the messages of the page, which offer to undo an edit. -->
+  <Toasts />
 </dialog>
 
 <style>

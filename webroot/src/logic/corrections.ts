@@ -74,6 +74,8 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
       return { text: w.photos.retimed(clock(`${String(c['local_time'])}Z`, 'UTC')), days: { from: day, to: day } }
     }
     case 'move-photo': return { text: w.photos.moved, place }
+    case 'name-document': return { text: w.documents.edit[c.name ? 'named' : 'nameRemoved'], quote: c.name ?? '' }
+    case 'date-document': return c.date ? { text: w.documents.edit.dated, quote: longDay(dayOf(c.date)) } : { text: w.documents.edit.dateRemoved }
     case 'mark-favourite':
     case 'unmark-favourite':
     case 'add-to-album':

@@ -1,6 +1,6 @@
 import type { DocumentSummary } from '../api/documents'
 import { w } from '../words'
-import { shortDayAndYear, today } from '../words/format'
+import { dayOf, type DayNumber, shortDayAndYear, today } from '../words/format'
 import { locale } from '../words/locale'
 
 /** Whether an email's attachment is a document. The SQL function `document_type` has the same rule. */
@@ -9,7 +9,18 @@ export const isDocument = ({ name, type }: { name: string; type: string }): bool
   /^application\/pdf$|spreadsheet|presentation|wordprocessing|opendocument|ms-excel|ms-powerpoint|msword|\/rtf|\/epub/.test(type) ||
   (/^text\/(plain|csv)$/.test(type) && !/\.(js|css|asc|sig)$/i.test(name))
 
-export const formatDay = ({ time }: DocumentSummary): string => (time ? shortDayAndYear(today(Date.parse(time))) : '')
+/** Only the time of a message depends on the viewer's zone. Any other is a date, which is sent as noon in UTC. */
+export function findDay({ time, timeFrom }: DocumentSummary): DayNumber | undefined {
+  if (!time) return undefined
+  return timeFrom === 'message' ? today(Date.parse(time)) : dayOf(time)
+}
+
+export function formatDay(file: DocumentSummary): string {
+  const day = findDay(file)
+  return day === undefined ? '' : shortDayAndYear(day)
+}
+
+export const formatTitle = ({ title, name }: DocumentSummary): string => title ?? name
 
 export const explainState = ({ state }: DocumentSummary): string => (state === 'ready' ? '' : w.documents.states[state])
 

@@ -6392,14 +6392,19 @@ components:
       description: The ID of an item. For an email's attachment, a dot and its position among the attachments follow, counted from 1.
     DocumentSummary:
       type: object
-      required: [id, name, type, bytes, source, time, message, state, pages, truncated, hasPreview, excerpt]
+      required: [id, name, title, type, bytes, source, time, timeFrom, message, state, pages, truncated, hasPreview, excerpt]
       properties:
         id: {$ref: '#/components/schemas/DocumentId'}
-        name: {type: string}
+        name: {type: string, description: The name of its file.}
+        title: {type: [string, 'null'], description: The title from a `name-document` correction.}
         type: {type: string, enum: [pdf, word, spreadsheet, presentation, text, screenshot], description: Screenshots are not listed.}
         bytes: {type: integer, format: int64}
         source: {type: string, enum: [file, email, chat]}
-        time: {type: [string, 'null'], format: date-time, description: 'When its message was sent, or else when the file was created.'}
+        time: {type: [string, 'null'], format: date-time, description: 'When its message was sent, or noon in UTC of a date from any other source.'}
+        timeFrom:
+          type: [string, 'null']
+          enum: [edit, message, name, file, null]
+          description: The first of these that it has, which are a `date-document` correction, its message, a date in its name and its creation date.
         message:
           type: [object, 'null']
           description: The email or chat message that it is attached to.
@@ -6421,10 +6426,11 @@ components:
       allOf:
         - {$ref: '#/components/schemas/DocumentSummary'}
         - type: object
-          required: [texts, copies]
+          required: [texts, copies, suggestedDate]
           properties:
             texts: {type: array, items: {type: string}, description: 'The plain text of each page, or a single text if it has no pages.'}
             copies: {type: array, items: {$ref: '#/components/schemas/DocumentSummary'}, description: Up to 100 other files and attachments with the same content.}
+            suggestedDate: {type: [string, 'null'], format: date, description: 'A date from its first lines, unless it has that date or an edited one. It is never applied by itself.'}
     DocumentList:
       type: object
       description: '`types`, `years` and `sources` count the documents for each value of one filter, given the other two.'
@@ -8001,6 +8007,9 @@ components:
           request may use. It is refused with `album-exists` if the ID is in use.
         - `add-to-album` and `remove-from-album` take `album` and `photos`, `rename-album` takes `album` and `name`, and
           `delete-album` takes `album`. They also apply to imported albums, and can be refused with `album-unknown`.
+        - `name-document` takes `document` and `name`, and `date-document` takes `document` and `date`. An empty string
+          removes the title or date that was set. They apply to all files with the same bytes, and can be refused with
+          `document-unknown`.
         - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
           override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
         - `set-home`: `lon`, `lat`, `first_day`, and optionally `last_day`.
@@ -8022,7 +8031,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document]
         person: {$ref: '#/components/schemas/PersonId'}
         other: {$ref: '#/components/schemas/PersonId'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
@@ -8030,6 +8039,8 @@ components:
         photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
         photos: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: IDs as in `photo`.}
         album: {type: string, description: An ID from `/api/photos/albums`.}
+        document: {$ref: '#/components/schemas/DocumentId'}
+        content: {type: string, readOnly: true, description: 'The hash of the document''s file, which the lake adds.'}
         local_time: {type: string, description: 'Such as `2020-01-02T03:04:05`: the time on a clock where the photo was taken.'}
         lon: {type: number, description: Degrees.}
         lat: {type: number, description: Degrees.}
@@ -8079,7 +8090,7 @@ components:
               lon: {type: number}
               lat: {type: number}
         subject: {type: string, enum: [day, place, trip]}
-        date: {type: string, format: date}
+        date: {type: string, description: 'Such as `2020-01-02`. For `date-document`, it may be empty.'}
         first_day: {type: string, format: date}
         last_day: {type: string, format: date}
         text: {type: string, maxLength: 10000, description: Replaces the note on the same subject. An empty string deletes it.}

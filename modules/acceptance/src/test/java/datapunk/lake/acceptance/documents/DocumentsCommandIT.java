@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command {@code documents} with a running lake. */
 @Tag("smoke")
 class DocumentsCommandIT {
-    private static final byte[] INVOICE = PdfWriter.write(LocalDate.of(2021, 5, 3), "Invoice", "One saddle");
+    private static final byte[] INVOICE =
+            PdfWriter.write(LocalDate.of(2021, 5, 3), "Invoice of 2 May 2020", "One saddle");
 
     @Test
     void listsPrintsAndSavesADocument(@TempDir Path folder, @TempDir Path target) throws IOException {
@@ -37,6 +38,10 @@ class DocumentsCommandIT {
             assertPrints(0, "In -invoice.pdf, page 2", program.run("search", "saddle"));
             assertPrints(0, "Text recognition is off", program.run("documents", "ocr", "off"));
             assertPrints(2, "Specify on or off", program.run("documents", "ocr", "maybe"));
+
+            assertPrints(0, "Undo with", program.run("documents", "edit", id, "--title=Bike", "--date=suggested"));
+            assertPrints(0, "Bike", program.run("documents", "--year", "2020"));
+            assertPrints(1, "date must be a date", program.run("documents", "edit", id, "--date=May"));
 
             String[] save = {"documents", "save", id, "--output", target.toString()};
             assertPrints(0, "Saved", program.run(save));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Documents page, and the viewer over search results, emails and chats. */
 class DocumentsPageIT extends BrowserTestCase {
     private static final String MARKUP = "<img src=beacon onerror=window.ran=1>";
-    private static final byte[] TICKET = PdfWriter.write("Night train", "Your berth is in carriage 12.");
+    private static final byte[] TICKET = PdfWriter.write("Night train", "Your berth is in carriage 12 on 9 May 2019.");
     private static final String MAIL = """
             From: Railway <rail@example.org>
             To: robin@example.org
@@ -77,6 +77,33 @@ class DocumentsPageIT extends BrowserTestCase {
                     session.byTestId("document-viewer").getByLabel("Download").click());
             assertEquals("ticket.pdf", saved.suggestedFilename());
             assertArrayEquals(TICKET, Files.readAllBytes(saved.path()));
+        }
+    }
+
+    @Test
+    void theTitleAndDateAreEditedAndUndoneWithTheKeyboard() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.go("#/documents?source=email").byTestId("document").click();
+            Locator viewer = session.byTestId("document-viewer");
+            Locator suggestion = session.byTestId("use-suggested-date");
+            assertThat(suggestion).containsText("2019");
+            session.screenshot("document-suggestion");
+            suggestion.press("Enter");
+            assertThat(session.byTestId("document-facts")).containsText("May");
+            assertThat(viewer.getByLabel("Edit title and date")).isFocused();
+            session.page.keyboard().press("Enter");
+            assertThat(session.byTestId("document-date")).hasValue("2019-05-09");
+            session.page.keyboard().type(MARKUP);
+            session.checkPage("document-edit");
+            session.page.keyboard().press("Enter");
+            assertThat(viewer.locator("h2").first()).hasText(MARKUP);
+            assertThat(session.byTestId("document").locator("b")).hasText(MARKUP);
+            session.screenshot("document-edited");
+
+            session.page.keyboard().press("Control+z");
+            assertThat(viewer.locator("h2")).hasText("ticket.pdf");
+            session.page.keyboard().press("Control+z");
+            assertThat(suggestion).isVisible();
         }
     }
 

@@ -2,6 +2,7 @@ package datapunk.lake.app.client;
 
 import io.vertx.core.json.JsonObject;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,18 @@ public record DocumentClient(LakeClient lake) {
     /** Reads a document with its text. */
     public JsonObject read(String id) {
         return lake.send("GET", "/api/documents/" + LakeClient.encoded(id), null);
+    }
+
+    /** Sets the title, the date or both, and returns the IDs of the corrections. An empty string removes what was set. */
+    public List<String> edit(String id, @Nullable String title, @Nullable String date) {
+        List<JsonObject> corrections = new ArrayList<>();
+        if (title != null) {
+            corrections.add(JsonObject.of("kind", "name-document", "document", id, "name", title));
+        }
+        if (date != null) {
+            corrections.add(JsonObject.of("kind", "date-document", "document", id, "date", date));
+        }
+        return new EditClient(lake).addAll(corrections);
     }
 
     /** Starts to download a document. The caller closes the stream. */

@@ -21,6 +21,7 @@ public final class EditText {
             "photo",
             "album",
             "photos",
+            "document",
             "local_time",
             "at",
             "start",
@@ -75,7 +76,7 @@ public final class EditText {
                         + points.getJsonObject(0).getString("time");
             case JsonObject at -> name + " " + at.getDouble("lat") + "," + at.getDouble("lon");
             case String text when text.isEmpty() -> "deleted";
-            case String id when name.equals("person") || name.equals("other") -> name + " " + id;
+            case String id when List.of("person", "other", "document").contains(name) -> name + " " + id;
             default -> name + " " + TextFormat.line(value.toString().replaceAll("\\s+", " "), VALUE_WIDTH);
         };
     }

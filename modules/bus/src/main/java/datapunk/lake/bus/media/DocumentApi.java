@@ -5,6 +5,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +68,13 @@ public final class DocumentApi {
      *
      * @param texts the masked text of each page, or a single text if it has no pages
      * @param copies the first 100 other files and attachments with the same content
+     * @param suggestedDate a date from its first lines, unless it has that date or the user has set one
      */
     public record DocumentDetails(
-            @JsonField(inline = true) DocumentSummary document, List<String> texts, List<DocumentSummary> copies)
+            @JsonField(inline = true) DocumentSummary document,
+            List<String> texts,
+            List<DocumentSummary> copies,
+            Optional<LocalDate> suggestedDate)
             implements BusMessage {}
 
     /** Requests a page, from 1, in one of {@link MediaApi#SIZES}. An abandoned request is not rendered. */

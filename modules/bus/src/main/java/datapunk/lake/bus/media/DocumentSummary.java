@@ -8,7 +8,9 @@ import java.util.Optional;
 /**
  * A file or an attachment, as lists show it.
  *
- * @param time when its message was sent, or else when the file says that it was created
+ * @param name the name of its file
+ * @param title the title that the user has given to it
+ * @param time when its message was sent, or noon in UTC of a date from any other source
  * @param pages its pages, slides or sheets; 0 if it has none or they are unknown
  * @param truncated whether a limit or damage has left out some of its text
  * @param hasPreview whether its pages can be shown as images
@@ -17,10 +19,12 @@ import java.util.Optional;
 public record DocumentSummary(
         DocumentId id,
         String name,
+        Optional<String> title,
         FileType type,
         long bytes,
         Source source,
         Optional<Instant> time,
+        Optional<TimeSource> timeFrom,
         Optional<Message> message,
         @JsonField(hyphens = true) TextState state,
         int pages,
@@ -43,6 +47,14 @@ public record DocumentSummary(
         FILE,
         EMAIL,
         CHAT
+    }
+
+    /** Where its time is from. The first of these that it has applies. */
+    public enum TimeSource {
+        EDIT,
+        MESSAGE,
+        NAME,
+        FILE
     }
 
     /** The email or chat message that it is attached to. The title is the subject, or the name of the conversation. */

@@ -57,10 +57,12 @@ public enum LifePart {
                     ObservationKind.POST,
                     ObservationKind.WATCH));
 
-    /** Deleting a photo, a contact or a conversation deletes its corrections. */
+    /** Deleting a photo, a document, an email, a contact or a conversation deletes its corrections. */
     private static final Scope WITH_CORRECTED_ITEMS = Scope.of(
             Period.ALWAYS,
             Set.of(
+                    ObservationKind.DOCUMENT,
+                    ObservationKind.MESSAGE,
                     ObservationKind.STAY,
                     ObservationKind.MOVE,
                     ObservationKind.MEDIA,

@@ -2,15 +2,17 @@ package datapunk.lake.formats.media;
 
 import datapunk.lake.formats.media.CaptureTime.Source;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the date that phones, screenshot tools and messengers put into a file name. The year must come first. */
-final class NameDate {
+public final class NameDate {
     /** Eight digits without separators can also be a counter, so they must be a year of digital photography. */
     private static final Pattern DATE = Pattern.compile("(?<!\\d)(?:((?:19|20)\\d\\d)([-_. ])(\\d\\d)\\2(\\d\\d)(?!\\d)"
             + "|(199\\d|20[0-3]\\d)(\\d\\d)(\\d\\d)(?=T?\\d{6}(?:\\d{3})?(?![\\da-f])|[^\\p{Alnum}]|$))");
@@ -20,6 +22,13 @@ final class NameDate {
             + "(?:\\h?([AaPp])\\.?[Mm](?!\\p{L}))?");
 
     private NameDate() {}
+
+    /** Finds the first valid date in a name. */
+    public static Optional<LocalDate> findDay(String name) {
+        var times = new CaptureTime();
+        read(name, times);
+        return times.best().map(time -> LocalDate.ofInstant(Instant.ofEpochMilli(time.clock()), ZoneOffset.UTC));
+    }
 
     /** Adds the first valid date in a name, with the time of day if one follows it. */
     static void read(String name, CaptureTime times) {

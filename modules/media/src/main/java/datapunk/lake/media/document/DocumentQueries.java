@@ -5,7 +5,9 @@ import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentSummary;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.bus.media.DocumentSummary.TimeSource;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.model.Owner;
 import io.vertx.core.json.JsonArray;
@@ -13,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +80,16 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
         return new DocumentApi.DocumentDetails(
                 document,
                 text.isBlank() ? List.of() : List.of(text.split("\f", -1)),
-                describe(request.owner(), row.getJsonArray("copies")));
+                describe(request.owner(), row.getJsonArray("copies")),
+                suggestDate(document, text));
+    }
+
+    private static Optional<LocalDate> suggestDate(DocumentSummary document, String text) {
+        if (document.type() == FileType.SCREENSHOT || document.timeFrom().equals(Optional.of(TimeSource.EDIT))) {
+            return Optional.empty();
+        }
+        Optional<LocalDate> current = document.time().map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC));
+        return DateSuggestion.find(text, document.name()).filter(date -> !current.equals(Optional.of(date)));
     }
 
     /** Finds a document also by the ID of an email without a time zone, whose time depends on the viewer. */
@@ -93,11 +105,7 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                         request.id().number())
                 .getFirst()
                 .orElse(null);
-        return describe(request.owner(), keys).stream()
-                .findFirst()
-                .orElseThrow(() -> Fault.missing(
-                                "document-unknown", "There is no such document. It may have been hidden or deleted.")
-                        .exception());
+        return describe(request.owner(), keys).stream().findFirst().orElseThrow(FeedApi.DOCUMENT_UNKNOWN::exception);
     }
 
     private List<DocumentSummary> describe(Owner owner, @Nullable JsonArray keys) {
@@ -111,10 +119,12 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
         return new DocumentSummary(
                 DocumentRow.readId(row),
                 row.getString("name"),
+                Optional.ofNullable(row.getString("own_title")),
                 type,
                 row.getLong("bytes"),
                 DocumentSummary.Source.valueOf(row.getString("source")),
                 Optional.ofNullable(row.getOffsetDateTime("time")).map(OffsetDateTime::toInstant),
+                Optional.ofNullable(row.getString("time_from")).map(TimeSource::valueOf),
                 Optional.ofNullable(row.getUUID("message"))
                         .map(id -> new DocumentSummary.Message(
                                 DocumentRow.toItemId(row.getLong("message_millis"), id),

@@ -22,6 +22,7 @@ public final class DocumentService {
     private final Workspace workspace;
     private final DocumentTools tools;
     private final OcrSettings settings;
+    private final NameDates names;
     private final TextBacklog texts;
     private final AccountLanes textLanes;
     private final AccountLanes ocrLanes;
@@ -34,6 +35,7 @@ public final class DocumentService {
         this.workspace = workspace;
         this.tools = tools;
         settings = new OcrSettings(workspace, tools);
+        names = new NameDates(workspace);
         texts = new TextBacklog(workspace, tools, copies);
         ocrLanes = new AccountLanes(
                 "document-ocr",
@@ -96,6 +98,7 @@ public final class DocumentService {
     }
 
     private void extract(Owner owner) throws IOException {
+        names.storeAll(owner);
         texts.run(owner);
         recognise(owner);
     }
@@ -122,6 +125,8 @@ public final class DocumentService {
                 .read("documents_count", row -> row.getLong(0), owner.shard())
                 .getFirst();
         return new DocumentStatus(
-                Math.max(isBehind ? 1 : 0, pending), tools.listMissing(), settings.describe(owner, countsPages));
+                Math.max(isBehind || names.hasWork(owner) ? 1 : 0, pending),
+                tools.listMissing(),
+                settings.describe(owner, countsPages));
     }
 }

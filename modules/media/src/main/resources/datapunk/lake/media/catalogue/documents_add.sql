@@ -14,17 +14,19 @@ with shown as materialized (
         order by i.t, i.id, i.stated desc, i.payload desc) i
 ), files as materialized (
     select i.id, i.t, i.stream, i.attributes ? 'secret' as is_secret, f.number::int, f.type,
+           coalesce(f.name ~ '\d{4}', false) as name_due,
            case when f.size ~ '^\d{1,18}$' then f.size::bigint else 0 end as bytes
     from shown i
     cross join lateral (
-        select a.number, document_type(a.file ->> 'name', a.file ->> 'type') as type, a.file ->> 'size' as size
+        select a.number, document_type(a.file ->> 'name', a.file ->> 'type') as type, a.file ->> 'size' as size,
+               a.file ->> 'name' as name
         from jsonb_path_query(i.attributes, '$.attachments[*]') with ordinality a(file, number)
         where i.feed = 'mail'
         union all
-        select 0, document_type(i.title, i.attributes ->> 'type'), i.attributes ->> 'bytes' where i.feed = 'document'
+        select 0, document_type(i.title, i.attributes ->> 'type'), i.attributes ->> 'bytes', i.title where i.feed = 'document'
         union all
         -- An iPhone names its screenshots like photos, but saves them as PNG.
-        select 0, 'SCREENSHOT', i.attributes ->> 'bytes'
+        select 0, 'SCREENSHOT', i.attributes ->> 'bytes', null
         where i.feed = 'media' and (i.attributes ->> 'type' = 'image/png' and i.geom is null and not i.attributes ? 'device'
             or i.attributes ->> 'type' like 'image/%'
             and concat(i.title, ' ', i.attributes ->> 'fileName', ' ', i.attributes ->> 'folder')
@@ -39,8 +41,8 @@ with shown as materialized (
         where i.feed = 'mail' and document_type(i.attributes -> 'attachments' -> d.number - 1 ->> 'name',
                                                 i.attributes -> 'attachments' -> d.number - 1 ->> 'type') is null))
 )
-insert into document_text as d (shard_key, item, t, number, stream, type, bytes, state, scanned)
-select $1, id, t, number, stream, type, bytes,
+insert into document_text as d (shard_key, item, t, number, stream, type, bytes, name_due, state, scanned)
+select $1, id, t, number, stream, type, bytes, name_due,
        case when type = 'SCREENSHOT' then 'NEEDS_OCR' when is_secret then 'SECRET' else 'PENDING' end,
        case when type = 'SCREENSHOT' then array[1] else '{}' end
 from files f

@@ -10,7 +10,9 @@ select k.item, mail_millis(k.t) as millis, k.number, y.type, coalesce(d.pages, 0
        case when k.number > 0 then 'EMAIL'
             when exists (select from chat_file_source c where c.shard_key = $1 and c.id = k.item and c.certainty > 0 offset 0) then 'CHAT'
             else 'FILE' end as source,
-       coalesce(nullif(m.t, '-infinity'), d.created) as time,
+       e.title as own_title, coalesce(e.day, nullif(m.t, '-infinity'), d.named, d.created) as time,
+       case when e.day is not null then 'EDIT' when isfinite(m.t) then 'MESSAGE'
+            when d.named is not null then 'NAME' when d.created is not null then 'FILE' end as time_from,
        btrim(translate(coalesce(substr(d.text, 1, 400), b.body, ''), e'\f', e'\n'), e'\n') as excerpt,
        m.id as message, mail_millis(m.t) as message_millis, coalesce(left(m.title, 400), '') as title,
        coalesce(case when k.number > 0 then m.people[1] else m.attributes ->> 'sender' end, '') as sender
@@ -18,6 +20,7 @@ from rows from (jsonb_to_recordset($2::jsonb) as (item uuid, t timestamptz, numb
      with ordinality k(item, t, number, stream, n)
 cross join lateral item_shown($1, k.stream, k.t, k.item) i
 left join lateral (select * from document_text where (item, t, number, shard_key) = (k.item, k.t, k.number, $1) offset 0) d on true
+cross join document_edit($1, k.item, k.t, k.number, d.content) e
 cross join lateral (select coalesce(d.type, document_type(i.title, i.attributes ->> 'type'), 'TEXT') as type) y
 cross join lateral (select case when k.number = 0 then substr(i.body, 1, 400) end as body) b
 left join lateral (

@@ -1,12 +1,22 @@
 -- A page of documents, and the counts for the filters. $2, $3, $4: type, year and source, or null.
 -- $5: the zone's offset in seconds. $6, $7: the cursor. $8: the limit. Of equal files, the earliest message's is shown.
--- A file is plain if it has a hash, no copy and no chat message. Plain files are only counted, and an index has their order.
-with copied as materialized (
+-- A file is plain if it has a hash, no copy, no chat message and no edited date. Plain files are only counted, and an index
+-- has their order. Only the time of a message depends on the zone.
+with edited as materialized (
+    select d.*, e.day
+    from (select distinct d.item, d.t, d.number, d.content
+          from correction c, corrected_documents($1, c.value) d
+          where c.shard_key = $1 and c.value ->> 'document' is not null and c.value ->> 'kind' = 'date-document') d
+    cross join document_edit($1, d.item, d.t, d.number, d.content) e
+    where e.day is not null
+), special as materialized (
     select content from document_text where shard_key = $1 and content is not null group by 1 having count(*) > 1
+    union all
+    select content from edited where content is not null
 ), files as not materialized (
-    select *, coalesce(date_part('year', coalesce(sent, created) at time zone 'UTC' + $5::int * interval '1 second')::int, 0) as year
-    from (select d.item, d.t, d.number, d.stream, d.type collate "C", d.created, d.content,
-                 d.message is null and d.content is not null and d.content not in (select content from copied) as is_plain,
+    select *, coalesce(date_part('year', coalesce(sent + $5::int * interval '1 second', named, created) at time zone 'UTC')::int, 0) as year
+    from (select d.item, d.t, d.number, d.stream, d.type collate "C", d.named, d.created, d.content,
+                 d.message is null and d.content is not null and d.content not in (select content from special) as is_plain,
                  case when d.number > 0 then 'EMAIL'
                       when exists (select from chat_file_source c where c.shard_key = $1 and c.id = d.item and c.certainty > 0) then 'CHAT'
                       else 'FILE' end collate "C" as source,
@@ -19,7 +29,7 @@ with copied as materialized (
 ), grouped as (
     select type, year, source, count(*) filter (where other is null) as singles,
            array_agg(other) filter (where other is distinct from null) as others
-    from (select type, year, source, case when not is_plain then (item, t, number, stream, sent, created, content) end as other
+    from (select type, year, source, case when not is_plain then (item, t, number, stream, sent, named, created, content) end as other
           from files f
           -- Files of their own have no time, so one pass through an index finds those that are shown.
           where case when isfinite(t)
@@ -31,24 +41,28 @@ with copied as materialized (
           offset 0) f
     group by 1, 2, 3
 ), counted as materialized (
-    select type, year, source, f.*,
-           coalesce(type = $2::text, true) as is_type, coalesce(year = $3::int, true) as is_year,
+    select type, y.year, source, f.*, e.day,
+           coalesce(type = $2::text, true) as is_type, coalesce(y.year = $3::int, true) as is_year,
            coalesce(source = $4::text, true) as is_source
     from grouped g
     cross join lateral (
-        select item, t, number, stream, sent, created, 0 as singles,
+        select item, t, number, stream, sent, named, created, 0 as singles,
                coalesce(content, md5(concat(item, mail_millis(t), '.', number))::uuid) as shared
-        from unnest(g.others) as (item uuid, t timestamptz, number int, stream int, sent timestamptz, created timestamptz, content uuid)
+        from unnest(g.others) as (item uuid, t timestamptz, number int, stream int,
+                                  sent timestamptz, named timestamptz, created timestamptz, content uuid)
         union all
-        select null, null, null, null, null, null, g.singles, null) f
+        select null, null, null, null, null, null, null, g.singles, null where g.singles > 0) f
+    left join edited e using (item, t, number)
+    cross join lateral (select coalesce(date_part('year', e.day at time zone 'UTC')::int, g.year) as year) y
 ), chosen as (
-    (select distinct on (shared) item, t, number, stream, shared as content, document_position(coalesce(sent, created)) as position
+    (select distinct on (shared) item, t, number, stream, shared as content,
+            document_position(coalesce(day, sent, named, created)) as position
      from counted
      where shared is not null and is_type and is_year and is_source
-     order by shared, sent, item, number)
+     order by shared, day, sent, named, item, number)
     union all
     (select item, t, number, stream, content, position
-     from files f, lateral (select document_position(coalesce(nullif(t, '-infinity'), created)) as position) p
+     from files f, lateral (select document_position(coalesce(nullif(t, '-infinity'), named, created)) as position) p
      where is_plain and (position, content) < ($6::bigint, $7::text::uuid)
        and ($2 is null or type = $2) and ($3 is null or year = $3) and ($4 is null or source = $4)
        and case when isfinite(t)

@@ -1,11 +1,13 @@
 package datapunk.lake.model.correction;
 
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.UUID;
 
 /**
  * What a person says about their own life. It is stronger than anything that sources state or that is worked out, and
@@ -187,6 +189,21 @@ public sealed interface Correction {
 
     /** Deletes an album, but not its photos. */
     record DeleteAlbum(String album) implements AlbumEdit {}
+
+    /** A correction of a document or attachment, and of all others with its bytes. The files stay as they are. */
+    sealed interface DocumentEdit extends Correction {
+        /** The document that it is about. */
+        DocumentTarget document();
+    }
+
+    /** The public ID of a document. The store adds the hash of its file, if that is known. */
+    record DocumentTarget(String id, Optional<UUID> content) {}
+
+    /** Sets the title of a document. An empty name removes the title. */
+    record NameDocument(DocumentTarget document, String name) implements DocumentEdit {}
+
+    /** Sets the date of a document. Without one, it has its own date again. */
+    record DateDocument(DocumentTarget document, Optional<LocalDate> date) implements DocumentEdit {}
 
     /** A correction of homes or trips. It changes no stay or move. */
     sealed interface LifeEdit extends Correction {

@@ -95,9 +95,8 @@ public final class Columns {
             fields.add(new NumericDocValuesField(
                     MILLIS, isUnanswered ? UNANSWERED : Long.parseLong(call.getOrDefault("millis", "0"))));
         }
-        if (item.kind() == ObservationKind.DOCUMENT && !item.files().isEmpty()) {
-            fields.add(
-                    new NumericDocValuesField(CREATED, item.files().getFirst().created()));
+        if (item.kind() == ObservationKind.DOCUMENT) {
+            fields.add(new NumericDocValuesField(CREATED, item.readDocumentDate()));
         }
         ByteBuffer bytes = ByteBuffer.allocate(24)
                 .putInt(key.stream())
@@ -130,7 +129,7 @@ public final class Columns {
         return isWallClock() && time != FeedItem.NO_TIME ? time - offset : time;
     }
 
-    /** Reads the time that the file of a document states, or {@link FeedItem#NO_TIME}. It is not part of the key. */
+    /** See {@link FeedItem#readDocumentDate}. It is not part of the key. */
     public long readCreated() throws IOException {
         return created.advanceExact(doc) ? created.longValue() : FeedItem.NO_TIME;
     }

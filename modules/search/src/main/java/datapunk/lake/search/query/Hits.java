@@ -16,7 +16,9 @@ import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.text.Highlighter;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +70,7 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 Kinds.code(Kinds.of(item)),
                 item.feed(),
                 time,
-                time.or(() -> findCreated(item))
-                        .map(instant -> instant.atZone(local).toLocalDate()),
+                time.map(instant -> instant.atZone(local).toLocalDate()).or(() -> findDocumentDate(item)),
                 highlighter.mark(texts.title()),
                 passage.text(),
                 passage.document(),
@@ -79,11 +80,10 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 item.tags().isCancelled());
     }
 
-    private static Optional<Instant> findCreated(FeedItem item) {
-        return item.files().stream()
-                .filter(file -> file.number() == 0 && file.created() != FeedItem.NO_TIME)
-                .findFirst()
-                .map(file -> Instant.ofEpochMilli(file.created()));
+    private static Optional<LocalDate> findDocumentDate(FeedItem item) {
+        return Optional.of(item.readDocumentDate())
+                .filter(noon -> noon != FeedItem.NO_TIME)
+                .map(noon -> LocalDate.ofInstant(Instant.ofEpochMilli(noon), ZoneOffset.UTC));
     }
 
     /** The texts that a snippet may come from. A chat message shows its text also if only a name matches. */

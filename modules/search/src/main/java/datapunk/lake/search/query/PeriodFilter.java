@@ -58,7 +58,8 @@ final class PeriodFilter {
     long readTime(Columns document, long offset) throws IOException {
         long time = document.time(offset);
         if (time == FeedItem.NO_TIME) {
-            return document.readCreated();
+            long noon = document.readCreated();
+            return noon == FeedItem.NO_TIME ? noon : noon - offset;
         }
         return (PLACE & (1L << document.kind())) == 0 ? time : findVisit(document.version(), time);
     }

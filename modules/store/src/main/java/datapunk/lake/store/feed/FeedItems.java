@@ -35,7 +35,7 @@ final class FeedItems {
     private static final int IS_CUT = 17;
     private static final int ENVELOPE = 22;
     private static final int FILES = 23;
-    private static final int FILE_FIELDS = 5;
+    private static final int FILE_FIELDS = 4;
     private static final Map<String, ObservationKind> KINDS = Arrays.stream(ObservationKind.values())
             .collect(Collectors.toMap(ObservationKind::code, Function.identity()));
 
@@ -154,8 +154,7 @@ final class FeedItems {
                                 Integer.parseInt(file.get(0)),
                                 file.get(1),
                                 Boolean.parseBoolean(file.get(2)),
-                                file.get(3),
-                                Long.parseLong(file.get(4))))
+                                file.get(3)))
                         .toList();
     }
 

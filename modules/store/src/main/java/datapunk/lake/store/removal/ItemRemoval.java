@@ -29,6 +29,7 @@ import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.QuarantineEraser;
 import datapunk.lake.store.deletion.Quotations;
 import datapunk.lake.store.deletion.RedactedMedia;
+import datapunk.lake.store.document.DocumentEdits;
 import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -129,6 +130,7 @@ final class ItemRemoval {
             markFiles(unused, files);
             parts.addAll(unused);
         }
+        new DocumentEdits(connection, shard).delete(ids, change.generation());
         var media = RedactedMedia.ofDeletedItems(
                 connection, shard, parts.stream().map(Part::id).toList());
         remove(parts, readings);

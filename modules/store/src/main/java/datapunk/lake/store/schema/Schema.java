@@ -104,7 +104,8 @@ public final class Schema {
             "V089_connection_counts",
             "V090_connection_oauth",
             "V091_offline_plays",
-            "V092_document_refresh");
+            "V092_document_refresh",
+            "V093_document_edits");
 
     private Schema() {}
 

@@ -195,6 +195,7 @@ final class CorrectionRows {
                     SetNote _,
                     LifeEdit _,
                     Correction.AlbumEdit _,
+                    Correction.DocumentEdit _,
                     Correction.PhotoEdit _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());

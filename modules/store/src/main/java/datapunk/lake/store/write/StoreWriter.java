@@ -32,6 +32,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
 import datapunk.lake.bus.store.group.KnownContents;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
@@ -44,6 +45,7 @@ import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.UnusedLocalities;
+import datapunk.lake.store.document.DocumentEdits;
 import datapunk.lake.store.gallery.PhotoAnchors;
 import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
@@ -255,7 +257,8 @@ public final class StoreWriter implements AutoCloseable {
                     .exception();
         }
         return writeConnections.transaction(c -> {
-            List<Correction> anchored = PhotoAnchors.resolve(c, owner.shard(), corrections);
+            List<Correction> anchored =
+                    new DocumentEdits(c, owner.shard()).resolve(PhotoAnchors.resolve(c, owner.shard(), corrections));
             List<UUID> ids = timeline.add(c, owner.shard(), anchored);
             return new Corrected(ids, Optional.empty(), follow(c, owner, anchored));
         });
@@ -279,7 +282,15 @@ public final class StoreWriter implements AutoCloseable {
         if (corrections.stream().anyMatch(Delete.class::isInstance)) {
             shown.erase();
         }
-        return log(connection, owner, shown);
+        if (corrections.stream().anyMatch(Correction.DocumentEdit.class::isInstance)) {
+            shown.derived(Set.of(ObservationKind.DOCUMENT), Change.TIMELESS, Change.TIMELESS);
+        }
+        Optional<Change> change = log(connection, owner, shown);
+        if (change.isPresent()) {
+            new DocumentEdits(connection, owner.shard())
+                    .follow(corrections, change.get().generation());
+        }
+        return change;
     }
 
     /** Observations are gone with the commit of the first transaction; what is derived from them follows. */

@@ -1,17 +1,21 @@
 -- The first 4 MB of some items. Inserted: their query, whether texts are wanted, whether the user's stay is,
 -- and the condition for their rows in document_text.
-select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.payload || i.text_hashes)::uuid, i.payload), s.kind, s.feed,
+select i.n::int, i.stream, i.day, i.start, i.id,
+       coalesce(v.payload, md5(i.payload || nullif(concat(i.text_hashes, e.title, mail_millis(e.day), a.titles), ''))::uuid, i.payload),
+       s.kind, s.feed,
        coalesce(i.attributes ?| array['allDay', 'floating', 'utcAssumed'], false),
-       case when %2$s then coalesce(i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
+       case when %2$s then coalesce(e.title, i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
        case when %2$s then coalesce(i.body, case when s.kind = 'stay' then i.attributes #>> '{location,address}' end) end,
        case when %2$s then i.people end,
        case when %2$s then i.links end,
        case when not %2$s then null
             when s.kind = 'contact' then v.lines
             when s.kind = 'media' then i.attributes ->> 'folder'
+            when e.title is not null then i.title
             when i.attributes ?| array['attachments', 'labels'] then
                 (select string_agg(name #>> '{}', ', ')
-                 from jsonb_array_elements(jsonb_path_query_array(i.attributes, '$.attachments[*].name')
+                 from jsonb_array_elements(coalesce(to_jsonb(a.titles), '[]')
+                                           || jsonb_path_query_array(i.attributes, '$.attachments[*].name')
                                            || jsonb_path_query_array(i.attributes, '$.labels[*].name')) name)
        end,
        st_x(i.point), st_y(i.point),
@@ -50,11 +54,13 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, md5(i.paylo
             when %2$s and s.kind = 'web_visit' then array['background:' || is_background(s.feed, i.attributes, null)]
        end
        || case when %2$s and s.kind in ('call', 'watch', 'event') and i.t_end > i.start and isfinite(i.t_end)
-               then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end,
+               then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end
+       || case when %2$s and coalesce(e.day, e.created) is not null then array['date:' || mail_millis(coalesce(e.day, e.created))] end,
        case when %2$s and i.text_hashes is not null then
            array(select unnest(array[d.number::text,
-                                     concat(case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end),
-                                     (d.pages > 0)::text, d.text, mail_millis(coalesce(d.created, '-infinity'))::text])
+                                     coalesce(a.titles[d.number],
+                                              case when d.number > 0 then i.attributes -> 'attachments' -> d.number - 1 ->> 'name' end, ''),
+                                     (d.pages > 0)::text, d.text])
                  from (select * from document_text d
                        where d.shard_key = $1 and d.item = any (i.text_items) and (d.number = 0 or d.t = i.t) and d.text is not null
                        order by d.number, d.item) d) end
@@ -88,5 +94,21 @@ left join lateral (
     where s.kind = 'contact' and o.shard_key = $1 and o.stream = i.stream and o.t = '-infinity' and o.id = i.id
       and o.payload <> i.payload
 ) v on true
+-- The title and date of a document. Only those parts of its row count whose change puts it into the feed again.
+left join lateral (
+    select e.title, coalesce(e.day, d.named) as day, d.created
+    from (select max(named) as named, max(created) filter (where text is not null) as created,
+                 (array_agg(content) filter (where text is not null))[1] as content
+          from document_text where (item, t, number, shard_key) = (i.id, '-infinity', 0, $1)) d
+    cross join document_edit($1, i.id, '-infinity', 0, d.content) e
+    where s.kind = 'document'
+    offset 0
+) e on true
+cross join lateral (
+    select case when s.feed = 'mail' and jsonb_typeof(i.attributes -> 'attachments') = 'array'
+                 and exists (select from correction where shard_key = $1 and value ->> 'document' is not null)
+                then attachment_titles($1, i.id, i.t, jsonb_array_length(i.attributes -> 'attachments')) end as titles
+    offset 0
+) a
 where i.bytes_before < 4000000
 order by i.n, i.t, i.id

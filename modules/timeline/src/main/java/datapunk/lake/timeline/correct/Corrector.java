@@ -97,7 +97,7 @@ public final class Corrector {
                     LinkPerson _,
                     SetNote _,
                     ExcludePoints _ -> {}
-            case Correction.PhotoEdit _, Correction.AlbumEdit _, Correction.LifeEdit _ -> {}
+            case Correction.PhotoEdit _, Correction.AlbumEdit _, Correction.DocumentEdit _, Correction.LifeEdit _ -> {}
         }
     }
 

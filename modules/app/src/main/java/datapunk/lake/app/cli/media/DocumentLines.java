@@ -2,13 +2,16 @@ package datapunk.lake.app.cli.media;
 
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Turns the responses about documents into lines for a terminal. */
@@ -24,8 +27,10 @@ final class DocumentLines {
         for (int i = 0; i < documents.size(); i++) {
             JsonObject file = documents.getJsonObject(i);
             Instant time = file.getInstant("time");
-            String day = time == null ? "" : LocalDate.ofInstant(time, zone).toString();
-            String name = TextFormat.line(file.getString("name"), 60);
+            ZoneId local = "message".equals(file.getString("timeFrom")) ? zone : ZoneOffset.UTC;
+            String day = time == null ? "" : LocalDate.ofInstant(time, local).toString();
+            String name =
+                    TextFormat.line(Objects.requireNonNullElse(file.getString("title"), file.getString("name")), 60);
             rows.add(List.of(file.getString("id"), day, file.getString("source"), file.getString("state"), name));
         }
         List<String> lines = new ArrayList<>(TextFormat.table(rows));
@@ -34,6 +39,11 @@ final class DocumentLines {
             lines.add("For the next page, add: --after=" + page.getString("next"));
         }
         return lines;
+    }
+
+    static List<String> describeEdit(JsonObject edit) {
+        String id = edit.getJsonArray("ids").getString(0);
+        return List.of("Document edited.", "Undo with: " + CommandName.with("edit undo --batch " + id));
     }
 
     static List<String> describeText(JsonObject document) {

@@ -7,6 +7,7 @@ import datapunk.lake.app.client.DocumentClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,10 +30,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists, prints and saves documents, and switches text recognition. */
+/** Lists, prints, edits and saves documents, and switches text recognition. */
 @Command(
         name = "documents",
-        description = "List, read and save documents and attachments, or turn on text recognition.",
+        description = "List, read, edit and save documents and attachments, or turn on text recognition.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class DocumentsCommand implements Callable<Integer> {
     private static final String ID = "The ID from the list or from a search result.";
@@ -79,6 +80,32 @@ public final class DocumentsCommand implements Callable<Integer> {
         return print(options, client -> client.read(id), DocumentLines::describeText);
     }
 
+    @Command(name = "edit", description = "Set the title or the date of a document. Its file is not changed.")
+    int edit(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", description = ID) String id,
+            @Option(names = "--title", paramLabel = "TITLE", description = "An empty one restores the file name.")
+                    @Nullable
+                    String title,
+            @Option(
+                            names = "--date",
+                            paramLabel = "DATE",
+                            description =
+                                    "YYYY-MM-DD, or 'suggested' for the one in its first lines. An empty one restores its own date.")
+                    @Nullable
+                    String date) {
+        if (title == null && date == null) {
+            throw new UsageException("Specify --title, --date or both.");
+        }
+        return print(
+                options,
+                client -> JsonObject.of(
+                        "ids",
+                        new JsonArray(client.edit(
+                                id, title, "suggested".equals(date) ? readSuggestedDate(client, id) : date))),
+                DocumentLines::describeEdit);
+    }
+
     @Command(name = "save", description = "Save the file of a document. An existing file is never replaced.")
     int save(
             @Mixin GlobalOptions options,
@@ -110,6 +137,15 @@ public final class DocumentsCommand implements Callable<Integer> {
             throw new UsageException("Specify on or off. For example: " + CommandName.with("documents ocr on"));
         }
         return print(options, client -> client.setOcr(state.equals("on"), languages), DocumentLines::describeStatus);
+    }
+
+    private static String readSuggestedDate(DocumentClient client, String id) {
+        String date = client.read(id).getString("suggestedDate");
+        if (date == null) {
+            throw new LakeClientException(
+                    "No other date is suggested for this document. Use --date YYYY-MM-DD.", false);
+        }
+        return date;
     }
 
     private static JsonObject download(DocumentClient client, String id, Path output) {

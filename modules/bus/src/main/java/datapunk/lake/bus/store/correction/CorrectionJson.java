@@ -104,6 +104,7 @@ public final class CorrectionJson {
             case AddMove move -> of(move);
             case PhotoEdit edit -> of(edit);
             case AlbumEdit edit -> AlbumEditJson.write(edit);
+            case Correction.DocumentEdit edit -> DocumentEditJson.write(edit);
             case LifeEdit edit -> LifeEditJson.write(edit);
             case ExcludePoints(List<Point> points) ->
                 kind("exclude-points")
@@ -250,7 +251,10 @@ public final class CorrectionJson {
     }
 
     private static Correction readOther(JsonObject json) {
-        return AlbumEditJson.read(json).or(() -> LifeEditJson.read(json)).orElseThrow(CorrectionJson::refuseKind);
+        return AlbumEditJson.read(json)
+                .or(() -> LifeEditJson.read(json))
+                .or(() -> DocumentEditJson.read(json))
+                .orElseThrow(CorrectionJson::refuseKind);
     }
 
     private static RuntimeException refuseKind() {
@@ -258,7 +262,8 @@ public final class CorrectionJson {
                 + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
                 + " retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home,"
                 + " name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album,"
-                + " rename-album, delete-album, add-to-album, remove-from-album, prefer-payload or delete.");
+                + " rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document,"
+                + " prefer-payload or delete.");
     }
 
     private static DisableMode disableMode(JsonObject json) {

@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.feed;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
@@ -49,7 +50,18 @@ public final class FeedApi {
     /** Updates rows of {@code document_text}, and puts the items whose text has changed into the feed again. */
     public static final Call<StoreTexts, Done> STORE_TEXTS = new Call<>("store.feed.texts", Duration.ofMinutes(5));
 
+    /** Stores the dates in the names of documents, and puts those that have one into the feed again. */
+    public static final Call<StoreNameDates, Done> STORE_NAME_DATES =
+            new Call<>("store.feed.namedates", Duration.ofMinutes(5));
+
+    /** The document is hidden, deleted or somebody else's, or has never existed. */
+    public static final Fault DOCUMENT_UNKNOWN =
+            Fault.missing("document-unknown", "There is no such document. It may have been hidden or deleted.");
+
     private FeedApi() {}
+
+    /** Rows of {@code document_text} without a time, as a JSON array of objects with their key and {@code named}. */
+    public record StoreNameDates(Owner owner, String rows) implements BusMessage {}
 
     /** The new values of some rows, as a JSON array of objects by column. Their text is a position in the list, from 1. */
     public record StoreTexts(Owner owner, String rows, List<String> texts) implements BusMessage {}

@@ -46,6 +46,12 @@ public record FeedItem(
         return tags.envelope().containsKey("places");
     }
 
+    /** Reads the date of a document as noon in UTC, or {@link #NO_TIME}. It is known only if its texts were requested. */
+    public long readDocumentDate() {
+        String millis = tags.envelope().get("date");
+        return millis == null ? NO_TIME : Long.parseLong(millis);
+    }
+
     /** Counts the characters of its texts and files. */
     public long countChars() {
         return texts.length()
@@ -56,9 +62,9 @@ public record FeedItem(
      * The text of a file, with a form feed between pages.
      *
      * @param number the position of an attachment, or 0 for the item's own file, which has no name here
-     * @param created the time that the file states, or {@link #NO_TIME}
+     * @param name the title that the user has given to the attachment, or else its file name
      */
-    public record FileText(int number, String name, boolean hasPages, String text, long created) {
+    public record FileText(int number, String name, boolean hasPages, String text) {
         /** Splits the text into its pages. */
         public List<String> splitPages() {
             return List.of(text.split("\f", -1));
@@ -69,7 +75,7 @@ public record FeedItem(
      * The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled.
      *
      * @param envelope the attributes that say who sent a message and how, or what was played, by their names in lower
-     *     case; and the length of a call or play as {@code millis}
+     *     case; the length of a call or play as {@code millis}; and the {@code date} of a document
      */
     public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled, Map<String, String> envelope) {
         /** No labels and no attachment. */

@@ -1,0 +1,257 @@
+package datapunk.lake.acceptance.documents;
+
+import static datapunk.lake.acceptance.support.EmailAttachments.attach;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.app.client.DocumentClient;
+import datapunk.lake.app.client.EditClient;
+import datapunk.lake.sample.PdfWriter;
+import datapunk.lake.testkit.Await;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The dates of documents, and the titles and dates that the user gives them. */
+@Tag("integrity")
+final class DocumentEditsIT {
+    private static final String POLICY = "2021-01-23_Policy.pdf";
+    private static final byte[] BILL = PdfWriter.write("Tuning of a piano");
+    private static final List<String> IMPORTED = List.of(
+            POLICY + " 2021-01-23 name", "bill.pdf 2020-06-01 message", "lease.pdf 2019-02-03 file", "letter.txt");
+    private static final List<String> EDITED = List.of(
+            "Landlord 2022-12-31 edit",
+            POLICY + " 2021-01-23 name",
+            "lease.pdf 2019-02-03 file",
+            "Steinway 2015-03-04 edit");
+
+    private static LakeUnderTest lake;
+    private static LakeHttp http;
+
+    @TempDir
+    Path folder;
+
+    private Path files;
+    private String importId;
+
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        lake = LakeUnderTest.fresh(data);
+        http = new LakeHttp(lake);
+    }
+
+    @AfterAll
+    static void stop() {
+        lake.close();
+    }
+
+    @BeforeEach
+    void fillANewAccount() throws IOException {
+        lake.switchToNewAccount();
+        files = Files.createDirectory(folder.resolve("files"));
+        Files.write(files.resolve(POLICY), PdfWriter.write(LocalDate.of(2024, 8, 9), "Health insurance"));
+        Files.write(files.resolve("lease.pdf"), PdfWriter.write(LocalDate.of(2019, 2, 3), "3 February 2019"));
+        Files.writeString(files.resolve("letter.txt"), "Kiel, den 31. Dezember 2022\nThe heating is broken.");
+        Files.writeString(
+                files.resolve("bill.eml"),
+                "From: a@example.org\nTo: b@example.org\nSubject: Your bill\nDate: 1 Jun 2020 09:00:00 +0000\n"
+                        + attach("See the file.", BILL));
+        importId = uploadFiles();
+    }
+
+    private String uploadFiles() throws IOException {
+        try (var all = Files.list(files)) {
+            return upload(all.toArray(Path[]::new));
+        }
+    }
+
+    private static String upload(Path... paths) throws IOException {
+        String id = http.upload(Stream.of(paths).map(LakeHttp.Upload::new).toArray(LakeHttp.Upload[]::new))
+                .getString("id");
+        lake.settle();
+        return id;
+    }
+
+    private static List<JsonObject> read(String path, String field) {
+        return EditClient.objects(http.json(path).getJsonArray(field)).toList();
+    }
+
+    /** Reads the list one document at a time, so that the cursor must follow the edits too. */
+    private static List<String> describe(String filter) {
+        List<String> lines = new ArrayList<>();
+        String after = "";
+        do {
+            JsonObject page = http.json("/api/documents?limit=1&" + filter + after);
+            EditClient.objects(page.getJsonArray("documents"))
+                    .map(DocumentEditsIT::describe)
+                    .forEach(lines::add);
+            after = page.getString("next") == null ? "" : "&after=" + page.getString("next");
+        } while (!after.isEmpty());
+        return lines;
+    }
+
+    private static String describe(JsonObject file) {
+        String title = Objects.requireNonNullElse(file.getString("title"), file.getString("name"));
+        String time = file.getString("time");
+        return time == null ? title : title + " " + time.substring(0, 10) + " " + file.getString("timeFrom");
+    }
+
+    private static String findId(String name) {
+        return read("/api/documents", "documents").stream()
+                .filter(file -> file.getString("name").equals(name))
+                .findFirst()
+                .orElseThrow()
+                .getString("id");
+    }
+
+    private static List<String> search(String query) {
+        lake.settle();
+        return read("/api/search?mode=words&parse=true&q=" + query, "results").stream()
+                .map(hit -> hit.getString("title") + " " + hit.getString("date"))
+                .sorted()
+                .toList();
+    }
+
+    private static String edit(String name, @Nullable String title, @Nullable String date) {
+        return new DocumentClient(lake.client).edit(findId(name), title, date).getFirst();
+    }
+
+    private static void editLetterAndBill() {
+        edit("letter.txt", "Landlord", "2022-12-31");
+        edit("bill.pdf", "Steinway", "2015-03-04");
+    }
+
+    private static void change(String action, String id) {
+        MemberLake.json(200, http.post("/api/items/" + action, JsonObject.of("ids", List.of(id))));
+    }
+
+    private static @Nullable String readSuggestion(String name) {
+        return http.json("/api/documents/" + findId(name)).getString("suggestedDate");
+    }
+
+    @Test
+    void aNameDatesADocumentAlsoInAnExistingLakeAndItsTextOnlySuggests() {
+        assertEquals(IMPORTED, describe(""));
+        assertEquals("2022-12-31", readSuggestion("letter.txt"));
+        assertNull(readSuggestion("lease.pdf"), "it already has that date");
+
+        lake.database().execute("update document_text set named = default, name_due = default");
+        String account = lake.key();
+        lake.close();
+        lake.start();
+        lake.switchTo(account);
+        Await.until("the names are read again", () -> describe("").equals(IMPORTED));
+        assertEquals(List.of(POLICY + " 2021-01-23"), search("insurance+in+2021"));
+        assertEquals(List.of(), search("insurance+in+2024"));
+    }
+
+    @Test
+    void listsAndSearchFollowAnEditUntilItIsUndone() {
+        editLetterAndBill();
+        assertEquals(EDITED, describe(""));
+        assertEquals(
+                JsonObject.of("2015", 1, "2019", 1, "2021", 1, "2022", 1),
+                http.json("/api/documents?zone=Pacific/Auckland").getJsonObject("years"));
+        assertEquals(List.of("Steinway 2015-03-04 edit"), describe("year=2015"));
+        assertNull(readSuggestion("letter.txt"));
+        for (String query : List.of("landlord", "letter.txt", "heating+in+2022&zone=Pacific/Auckland")) {
+            assertEquals(List.of("Landlord 2022-12-31"), search(query), query);
+        }
+        assertEquals(List.of("Your bill 2020-06-01"), search("steinway"));
+        JsonObject hit = read("/api/search?mode=words&q=tuning", "results").getFirst();
+        assertEquals("Steinway", hit.getJsonObject("document").getString("name"));
+
+        String removal = edit("letter.txt", "", "");
+        edit("bill.pdf", "", "");
+        assertEquals(IMPORTED, describe(""));
+        assertEquals(List.of(List.of(), List.of()), List.of(search("landlord"), search("steinway")));
+        new EditClient(lake.client).undoBatch(removal);
+        assertEquals(List.of("Landlord 2022-12-31"), search("landlord"));
+    }
+
+    @Test
+    void editsSurviveRereadingARenamedFileAndAnExport() throws Exception {
+        editLetterAndBill();
+        lake.awaitEnd(lake.client.reread(importId, false, List.of()));
+        lake.settle();
+        assertEquals(EDITED, describe(""));
+
+        byte[] export = new MediaLake(lake).bytes("/api/export?originals=true");
+        lake.client.undo(importId);
+        Files.move(files.resolve("letter.txt"), files.resolve("renamed.txt"));
+        uploadFiles();
+        assertEquals(EDITED, describe(""));
+
+        lake.switchToNewAccount();
+        upload(Files.write(folder.resolve("export.zip"), export));
+        assertEquals(EDITED, describe(""));
+        assertEquals(List.of("Your bill 2020-06-01"), search("steinway"));
+    }
+
+    @Test
+    void anEditAppliesToCopiesAndIsDeletedWithItsItem() throws IOException {
+        editLetterAndBill();
+        String letter = findId("letter.txt");
+        String email = findId("bill.pdf").split("\\.", -1)[0];
+        upload(Files.write(folder.resolve("copy.pdf"), BILL));
+        assertEquals(List.of(EDITED, EDITED), List.of(describe(""), describe("source=file")));
+        assertEquals(List.of("Steinway 2015-03-04", "Your bill 2020-06-01"), search("steinway"));
+
+        change("hide", letter);
+        change("restore", letter);
+        lake.settle();
+        assertEquals(EDITED, describe(""));
+        change("delete", email);
+        assertEquals(List.of("copy.pdf null"), search("tuning"));
+        assertEquals(2, read("/api/corrections", "corrections").size());
+        change("delete", letter);
+        assertEquals(List.of(), read("/api/corrections", "corrections"));
+    }
+
+    private static HttpResponse<String> send(String secret, JsonObject... corrections) {
+        String body = JsonObject.of("corrections", List.of(corrections)).encode();
+        return new MemberLake(lake).send(secret, "POST", "/api/corrections", body);
+    }
+
+    @Test
+    void invalidEditsAndThoseOfOthersAreRefused() {
+        String id = findId("bill.pdf");
+        var valid = JsonObject.of("kind", "name-document", "document", id, "name", "Mine");
+        for (JsonObject change : List.of(
+                JsonObject.of("name", "x".repeat(201)),
+                JsonObject.of("name", "a\nb"),
+                JsonObject.of("name", null),
+                JsonObject.of("document", "x"),
+                JsonObject.of("document", "g".repeat(32)),
+                JsonObject.of("kind", "date-document"),
+                JsonObject.of("kind", "date-document", "date", "2021-02-30"))) {
+            HttpResponse<String> response = send(lake.key(), valid, valid.copy().mergeIn(change));
+            assertEquals("correction-malformed", MemberLake.problem(400, response), change::encode);
+        }
+        JsonObject picture = valid.copy().put("document", id.replace(".2", ".1"));
+        assertEquals("document-unknown", MemberLake.problem(404, send(lake.key(), valid, picture)));
+        assertEquals("document-unknown", MemberLake.problem(404, send(lake.createAccount(), valid)));
+        var key = http.post("/api/keys", JsonObject.of("name", "key", "kinds", List.of("mail", "documents")));
+        assertEquals(
+                403, send(MemberLake.json(201, key).getString("key"), valid).statusCode());
+        assertEquals(IMPORTED, describe(""));
+    }
+}
