@@ -60,7 +60,8 @@ public record PendingWork(TestDatabase database, int account, Function<String, J
                 union select 'consumers' from consumer c natural join asked
                       where name <> 'map' and gen < (select max(gen) from day_change d where d.shard_key = c.shard_key)
                 union select 'documents' from document_text d natural join asked
-                      where state = 'PENDING' and exists (select from item_shown(d.shard_key, d.stream, d.t, d.item))
+                      where (state = 'PENDING' or document_outdated(extraction, type, state))
+                        and exists (select from item_shown(d.shard_key, d.stream, d.t, d.item))
                 union select 'media' from media_source natural join asked where dirty
                 union select 'media' from day_change d natural join asked
                       join stream s on s.shard_key = d.shard_key and s.id = d.stream and s.feed in ('media', 'mail', 'document')

@@ -45,13 +45,22 @@ public record DocumentText(String type, String text, boolean isSecret) {
         if (head.latin1(2).equals("PK")) {
             return OfficeText.read(in);
         }
+        Optional<Charset> unmarked = UnmarkedUtf16.detect(head);
+        if (unmarked.isPresent()) {
+            // The start is converted as well, because it decides the type.
+            byte[] start = new Utf16ToUtf8InputStream(head.stream(), unmarked.get()).readAllBytes();
+            return readText(new ContentHead(start).named(head.path()), new Utf16ToUtf8InputStream(in, unmarked.get()));
+        }
         boolean utf16 = Utf16ToUtf8InputStream.isUtf16(head.byteAt(0), head.byteAt(1));
         if (!utf16 && !looksLikeText(head)) {
             return new DocumentText(head.size() == 0 ? "inode/x-empty" : "application/octet-stream", "", false);
         }
+        return readText(head, utf16 ? new Utf16ToUtf8InputStream(in) : in);
+    }
+
+    private static DocumentText readText(ContentHead head, InputStream plain) throws IOException {
         String type = type(head);
         boolean page = type.equals("text/html");
-        InputStream plain = utf16 ? new Utf16ToUtf8InputStream(in) : in;
         byte[] bytes = plain.readNBytes(page ? PAGE_BYTES : TEXT_BYTES);
         if (!page && SecretFile.isSecret(bytes)) {
             return new DocumentText(type, "", true);

@@ -8,6 +8,7 @@ import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.DividedWord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.Future;
@@ -187,7 +188,7 @@ public final class SearchTools {
             List<String> pages = file.splitPages();
             for (int i = 0; i < pages.size(); i++) {
                 text.append(file.hasPages() ? "[Page " + (i + 1) + "]\n" : "")
-                        .append(pages.get(i))
+                        .append(DividedWord.removeJoints(pages.get(i)))
                         .append('\n');
             }
         }

@@ -27,6 +27,9 @@ public record DocumentTools(Map<String, Path> programs, Duration timeLimit) {
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
             Map.entry("pdftotext", "poppler-utils"),
             Map.entry("pdftoppm", "poppler-utils"),
+            Map.entry("pdfimages", "poppler-utils"),
+            Map.entry("pdftohtml", "poppler-utils"),
+            Map.entry("pdfinfo", "poppler-utils"),
             Map.entry("catdoc", "catdoc"),
             Map.entry("catppt", "catdoc"),
             Map.entry("xls2csv", "catdoc"),

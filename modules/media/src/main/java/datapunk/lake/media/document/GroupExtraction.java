@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Extracts the texts of a few documents into a batch. The failure of one does not affect the others. Blocks. */
 record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch batch) {
@@ -34,7 +35,8 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
             Path file = folder.resolve("f" + inputs.size());
             attempt(row, () -> provide(row, file)).ifPresent(inputs::add);
         }
-        extractor.prepare(
+        var pdfs = new PdfExtractor(extractor.tools());
+        pdfs.prepare(
                 folder,
                 inputs.stream()
                         .filter(one -> one.row().type() == FileType.PDF)
@@ -42,20 +44,34 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
                         .toList());
         List<Input> others = new ArrayList<>();
         for (Input input : inputs) {
-            extractor
-                    .readPrepared(input.file(), input.row().limit())
-                    .ifPresentOrElse(
-                            read -> batch.add(input.row().withText(input.hash(), read)), () -> others.add(input));
+            if (PdfExtractor.isPrepared(input.file())) {
+                extract(
+                        input,
+                        () -> pdfs.extractPrepared(
+                                folder, input.file(), input.row().limit()));
+            } else {
+                others.add(input);
+            }
         }
         for (Input input : others) {
             DocumentRow row = input.row();
-            Files.move(input.file(), folder.resolve(DocumentTools.INPUT), StandardCopyOption.REPLACE_EXISTING);
-            attempt(
-                            row,
-                            () -> extractor.extract(
-                                    folder, row.type(), row.limit(), row.id().number() == 0))
-                    .ifPresent(read -> batch.add(row.withText(input.hash(), read)));
+            extract(
+                    input,
+                    () -> extractor.extract(
+                            folder, row.type(), row.limit(), row.id().number() == 0));
         }
+    }
+
+    private void extract(Input input, Callable<Extraction> step) throws IOException, InterruptedException {
+        Files.move(input.file(), files.getFolder().resolve(DocumentTools.INPUT), StandardCopyOption.REPLACE_EXISTING);
+        attempt(input.row(), step).ifPresent(read -> store(input.row(), input.hash(), read));
+    }
+
+    /** An outdated text is loaded only now, because a list of them could fill the heap. */
+    private void store(DocumentRow listed, @Nullable UUID hash, Extraction read) {
+        Optional<DocumentRow> stored =
+                listed.extraction().state() == TextState.PENDING ? Optional.of(listed) : batch.load(listed.id());
+        stored.ifPresent(row -> batch.add(row.withText(hash, read)));
     }
 
     private Input provide(DocumentRow row, Path target) throws IOException {
@@ -80,8 +96,7 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
         Throwable error = task.exceptionNow();
         boolean isExpected = error instanceof IOException || error instanceof FaultException;
         LOG.log(isExpected ? Level.FINE : Level.WARNING, "event=document-text-unreadable", error);
-        batch.add(row.withText(
-                null, Extraction.withoutText(isExpected ? DocumentFiles.explain(error) : TextState.DAMAGED)));
+        store(row, null, Extraction.withoutText(isExpected ? DocumentFiles.explain(error) : TextState.DAMAGED));
         return Optional.empty();
     }
 }

@@ -8,12 +8,15 @@ import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
+import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 
 /** Recognises scanned pages and screenshots, one at a time, so that the lake stays responsive. Accounts take turns by page. */
 final class OcrBacklog implements AccountLanes.Task {
@@ -26,11 +29,23 @@ final class OcrBacklog implements AccountLanes.Task {
     private final DocumentTools tools;
     private final OcrSettings settings;
     private final ReentrantLock turn = new ReentrantLock(true);
+    private final AtomicInteger requests = new AtomicInteger();
+
+    private record Due(DocumentId id, boolean isRequested) {
+        static Due read(Row row) {
+            return new Due(DocumentRow.readId(row), row.getBoolean("requested"));
+        }
+    }
 
     OcrBacklog(Workspace workspace, DocumentTools tools, OcrSettings settings) {
         this.workspace = workspace;
         this.tools = new DocumentTools(tools.programs(), tools.timeLimit().multipliedBy(PATIENCE));
         this.settings = settings;
+    }
+
+    /** Lets a document that the user has just asked for follow the current one. */
+    void noteRequest() {
+        requests.incrementAndGet();
     }
 
     @Override
@@ -39,22 +54,30 @@ final class OcrBacklog implements AccountLanes.Task {
         for (String languages = settings.findActive(owner);
                 !languages.isEmpty();
                 languages = settings.findActive(owner)) {
-            List<DocumentId> due = workspace.catalogue().read("ocr_due", DocumentRow::readId, owner.shard(), languages);
+            List<Due> due = workspace
+                    .catalogue()
+                    .read("ocr_due", Due::read, owner.shard(), languages, DocumentRow.MAX_SCANNED_PAGES);
             if (due.isEmpty()) {
                 return;
             }
-            for (DocumentId id : due) {
-                Optional<DocumentRow> row = batch.load(id);
-                if (row.isPresent() && languages.equals(settings.findActive(owner))) {
-                    recognise(owner, row.get(), languages, batch);
+            int known = requests.get();
+            for (Due one : due) {
+                Optional<DocumentRow> row = known == requests.get() ? batch.load(one.id()) : Optional.empty();
+                if (row.isPresent() && languages.equals(settings.findActive(owner, one.isRequested()))) {
+                    recognise(owner, row.get(), one.isRequested(), languages, batch);
                 }
             }
             batch.flush();
         }
     }
 
-    private void recognise(Owner owner, DocumentRow stored, String languages, TextBatch batch) throws IOException {
-        List<Integer> pages = stored.scans().pages();
+    private void recognise(Owner owner, DocumentRow stored, boolean isRequested, String languages, TextBatch batch)
+            throws IOException {
+        List<Integer> pages = stored.scans()
+                .extend(IntStream.rangeClosed(
+                                1, isRequested ? stored.extraction().pages() : 0)
+                        .boxed())
+                .pages();
         int done = stored.scans().languages().equals(languages) ? stored.scans().recognised() : 0;
         Extraction read = stored.extraction();
         try (var files = new DocumentFiles(workspace, owner)) {
@@ -68,7 +91,7 @@ final class OcrBacklog implements AccountLanes.Task {
                                         file, files.locate(stored.id().item()).storedType()),
                                 SCREENSHOT);
             }
-            while (done < pages.size() && languages.equals(settings.findActive(owner))) {
+            while (done < pages.size() && languages.equals(settings.findActive(owner, isRequested))) {
                 long start = System.nanoTime();
                 int page = pages.get(done);
                 turn.lock();
@@ -78,10 +101,9 @@ final class OcrBacklog implements AccountLanes.Task {
                             : recogniser.readPage(page);
                     read = insert(read, page, text, stored.limit(), done + 1 == pages.size());
                 } catch (FaultException e) {
-                    read = read.withPages(
-                            read.state() == TextState.READY ? TextState.READY : DocumentFiles.explain(e),
-                            read.splitPages(),
-                            true);
+                    TextState state =
+                            read.hasText() ? advance(read, done + 1 == pages.size()) : DocumentFiles.explain(e);
+                    read = read.withPages(state, read.splitPages(), true);
                 } finally {
                     turn.unlock();
                 }
@@ -92,13 +114,16 @@ final class OcrBacklog implements AccountLanes.Task {
         } catch (IOException | FaultException e) {
             // The text so far stays. The file is read again when it may be available.
             TextState reason = DocumentFiles.explain(e);
-            Extraction kept = read.state() == TextState.READY ? read : read.withPages(reason, read.splitPages(), false);
+            Extraction kept = read.hasText() ? read : read.withPages(reason, read.splitPages(), false);
             batch.add(stored.with(kept, new DocumentRow.Scans(pages, 0, "unavailable")));
         }
     }
 
     private static Extraction insert(Extraction read, int page, String recognised, int limit, boolean isLast) {
         List<String> pages = new ArrayList<>(read.text() == null ? List.of("") : read.splitPages());
+        while (pages.size() < page) {
+            pages.add(""); // The text was cut before this page.
+        }
         String before = pages.get(page - 1);
         int room = limit
                 + before.length()
@@ -107,6 +132,13 @@ final class OcrBacklog implements AccountLanes.Task {
         pages.set(page - 1, room > 0 ? found.splitPages().getFirst().strip() : before);
         boolean hasText = !pages.stream().allMatch(String::isEmpty);
         return read.withPages(
-                hasText ? TextState.READY : isLast ? found.state() : TextState.NEEDS_OCR, pages, found.truncated());
+                hasText ? advance(read, isLast) : isLast ? found.state() : TextState.NEEDS_OCR,
+                pages,
+                found.truncated());
+    }
+
+    /** A document with text is ready once the pages that it lacks have been read. */
+    private static TextState advance(Extraction read, boolean isLast) {
+        return read.state() == TextState.NEEDS_OCR && !isLast ? TextState.NEEDS_OCR : TextState.READY;
     }
 }

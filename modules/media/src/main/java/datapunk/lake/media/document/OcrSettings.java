@@ -35,9 +35,19 @@ final class OcrSettings {
         this.tools = tools;
     }
 
-    /** Returns the languages as Tesseract takes them; empty if recognition is off or cannot run. */
+    /** Returns the languages as Tesseract takes them; empty if recognition cannot run, or is off and was never requested. */
     String findActive(Owner owner) throws IOException {
-        return find(owner).filter(Setting::enabled).isPresent()
+        return findActive(
+                owner,
+                !workspace
+                        .catalogue()
+                        .read("ocr_requested", _ -> true, owner.shard())
+                        .isEmpty());
+    }
+
+    /** The same for one document. */
+    String findActive(Owner owner, boolean isRequested) throws IOException {
+        return isRequested || find(owner).filter(Setting::enabled).isPresent()
                 ? String.join("+", read(owner).languages())
                 : "";
     }

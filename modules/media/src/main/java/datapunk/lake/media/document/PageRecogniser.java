@@ -1,15 +1,23 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.media.DocumentSummary.FileType;
+import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.Decoder;
+import datapunk.lake.model.DividedWord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Recognises the text of pages with Tesseract, which only ever gets images that the lake's decoders have made. Blocks. */
 record PageRecogniser(DocumentTools tools, Path folder, String languages) {
@@ -20,18 +28,50 @@ record PageRecogniser(DocumentTools tools, Path folder, String languages) {
     private static final Pattern WORD_CONFIDENCE = Pattern.compile("(?m)^5(?:\t\\d+){9}\t(\\d+)[.\\d]*\t\\S");
     private static final Pattern ROTATION = Pattern.compile("Rotate: (90|180|270)");
     private static final Pattern PGM_HEADER = Pattern.compile("P5\\s(\\d{1,4})\\s(\\d{1,4})\\s255\\s");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]{3,}+");
+    private static final Pattern LINE_END = Pattern.compile("(?<![:\n])\n");
 
     /** A text, and how many of its words are certain and uncertain. */
     private record Reading(String text, long sure, long unsure) {}
 
-    /** Reads a page of the PDF in the folder. The few words of its text layer are more reliable, so they stay. */
+    /** Reads a page of the PDF in the folder. One from which secrets were left out keeps its text, or they would return. */
     String readPage(int page) throws IOException {
         run("pdftotext", "-layout -nopgbrk -enc UTF-8 -f " + page + " -l " + page + " file -");
-        String layer = readFile(DocumentTools.OUTPUT).replaceAll("\\h+", " ").strip();
-        String recognised = readUpright(page);
-        return recognised.replaceAll("\\s", "").contains(layer.replaceAll("\\s", ""))
-                ? recognised
-                : layer + "\n" + recognised;
+        String printed = readFile(DocumentTools.OUTPUT);
+        Extraction layer = new PageCollector(TextExtractor.MAX_CHARS)
+                .add(DividedWords.join(printed))
+                .finish(FileType.PDF, null);
+        if (layer.truncated() || layer.state() == TextState.SECRET) {
+            return printed;
+        }
+        return merge(
+                layer.splitPages().getFirst(), DividedWords.join(readUpright(page)), GarbledText.isGarbled(printed));
+    }
+
+    /**
+     * The text layer is more reliable, so it stays, and recognition adds the lines that have further words. A label stays
+     * above its value, which masking needs. Of a garbled layer, the lines go in which recognition confirms no word.
+     */
+    static String merge(String layer, String recognised, boolean isGarbled) {
+        Set<String> seen = listWords(recognised);
+        List<String> lines = new ArrayList<>(layer.lines()
+                .filter(line -> !isGarbled || seen.isEmpty() || !Collections.disjoint(listWords(line), seen))
+                .toList());
+        Set<String> known = listWords(String.join("\n", lines));
+        for (String passage : LINE_END.split(recognised, -1)) {
+            Set<String> words = listWords(passage);
+            if (words.isEmpty() || !known.containsAll(words)) {
+                lines.add(passage);
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    private static Set<String> listWords(String text) {
+        return WORD.matcher(DividedWord.removeJoints(text).toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     private String readUpright(int page) throws IOException {

@@ -188,7 +188,9 @@ class TextExtractorTest {
         Extraction read =
                 new PageCollector(100).add("Site\tPassword\nbank\thunter\f\f").finish(FileType.PDF, null);
         var id = new DocumentId(DocumentRow.toItemId(0, UUID.randomUUID()), 0);
-        var row = new DocumentRow(id, FileType.PDF, 1, 100, null, read, new DocumentRow.Scans(List.of(), 0, ""));
+        Extraction pending = Extraction.withoutText(TextState.PENDING);
+        var row = new DocumentRow(
+                id, FileType.PDF, 1, 100, null, pending, DocumentRow.Scans.NONE, DocumentRow.Age.OUTDATED);
         assertEquals(List.of(2), row.withText(null, read).scans().pages());
     }
 

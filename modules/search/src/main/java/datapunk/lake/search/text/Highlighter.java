@@ -2,11 +2,13 @@ package datapunk.lake.search.text;
 
 import datapunk.lake.bus.search.SearchHit.Range;
 import datapunk.lake.bus.search.SearchHit.Text;
+import datapunk.lake.model.DividedWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.lucene.util.BytesRef;
 
 /** Marks the words of a query in a text, and cuts out the passage that has most of them. */
@@ -137,7 +139,16 @@ public final class Highlighter {
         }
         List<Token> tokens = Tokens.of(text);
         Language language = Language.of(tokens);
-        return tokens.stream().filter(token -> matches(token.text(), language)).toList();
+        boolean hasJoints = text.contains(DividedWord.JOINT);
+        return tokens.stream()
+                .filter(token -> matches(token.text(), language)
+                        || (hasJoints && matchesHalf(text.substring(token.start(), token.end()), language)))
+                .toList();
+    }
+
+    private boolean matchesHalf(String word, Language language) {
+        return word.contains(DividedWord.JOINT)
+                && Stream.of(word.split(DividedWord.JOINT)).anyMatch(half -> matches(Tokens.fold(half), language));
     }
 
     private boolean matches(String word, Language language) {

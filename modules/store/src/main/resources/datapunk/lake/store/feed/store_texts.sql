@@ -2,9 +2,9 @@
 with asked (shard, gen) as (values (?::int, ?::bigint)),
 written as (
     update document_text d
-    set (state, content, created, pages, truncated, scanned, recognised, languages, masking, text, text_hash) = (
-        n.state, n.content, n.created, n.pages, n.truncated, n.scanned, n.recognised, n.languages, n.masking, x.text,
-        md5(x.text)::uuid)
+    set (state, content, created, pages, truncated, scanned, recognised, languages, extraction, masking, text, text_hash) = (
+        n.state, n.content, n.created, n.pages, n.truncated, n.scanned, n.recognised, n.languages, n.extraction, n.masking,
+        x.text, md5(x.text)::uuid)
     from asked a, json_populate_recordset(null::document_text, ?::json) n
          cross join lateral (select (?::text[])[n.text::int] as text) x,
          lateral (select text_hash from document_text
