@@ -80,6 +80,7 @@ export const purposes = {
   item_sender: 'Findet die Unterhaltungen, in denen eine Telefonnummer geschrieben hat.',
   item_sender_name: 'Findet die Unterhaltungen, in denen jemand unter einem Namen geschrieben hat.',
   item_offline_play: 'Findet die offline gehörten Titel von Spotify, die dessen Kontodaten zur Zeit des Hochladens wiederholen.',
+  item_former_conversation: 'Findet eine Unterhaltung unter der ID, die sie vor dem Zusammenführen mit einer anderen hatte.',
   item_replaced: 'Findet die Fassungen von Einträgen, die ein neuerer Export ersetzt hat.',
   item_start: 'Findet Einträge mit änderbarer Zeit, etwa Termine.',
   item_time: 'Findet die Einträge eines Zeitraums.',

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -121,6 +124,27 @@ class ChatsIT {
             all.addAll(isBackwards ? 0 : all.size(), texts(page));
         }
         return all;
+    }
+
+    @Test
+    void aGroupThatChangedItsServiceOpensUnderBothIds() throws Exception {
+        Path file = Files.createTempDirectory(folder, "export").resolve("chat.db");
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+                var statement = connection.createStatement()) {
+            statement.executeUpdate("""
+                    create table handle as select 'zoe@example.org' as id;
+                    create table chat as select column1 as chat_identifier, 43 as style, column1 as service_name
+                    from (values ('SMS'), ('RCS'));
+                    create table chat_handle_join as select rowid as chat_id, 1 as handle_id from chat;
+                    create table chat_message_join as select rowid as chat_id, rowid as message_id from chat;
+                    create table message as
+                    select service_name as guid, service_name as text, 700000000 + rowid as date, 1 as is_from_me from chat""");
+        }
+        lake.load(file);
+        String former = "/api/chats/" + ItemRecord.id(Feed.measured("imessage"), "id:group:RCS");
+
+        assertEquals(http.json(pathOf("zoe")), http.json(former));
+        assertEquals(List.of("SMS", "RCS"), texts(http.json(former + "/messages")));
     }
 
     @Test

@@ -32,9 +32,16 @@ public final class ImessageReader implements FormatReader {
         return "imessage";
     }
 
+    /** Version 3 joins the services of a group and the filters of a sender. */
     @Override
     public int version() {
-        return 2;
+        return 3;
+    }
+
+    /** Earlier versions took the removal of a sticker for a message. */
+    @Override
+    public int oldestCorrectVersion() {
+        return 3;
     }
 
     @Override

@@ -1,13 +1,10 @@
 package datapunk.lake.formats.imessage;
 
-import datapunk.lake.formats.chat.Conversation;
-import datapunk.lake.formats.chat.PhoneNumbers;
 import datapunk.lake.formats.sqlite.ReadOnlyDatabase;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -27,13 +24,12 @@ final class MessageTables {
                     + " thread_originator_guid balloon_bundle_id expressive_send_style_id";
     private static final Set<String> BLOBS = Set.of("attributedBody", "message_summary_info");
     private static final int MAX_COLUMNS = 500;
-    private static final int GROUP_STYLE = 43;
 
     private final ReadOnlyDatabase database;
     private final String messageColumns;
     private final String attachmentColumns;
-    private final Map<Long, String> addresses = new HashMap<>();
-    private final Map<Long, Conversation> conversations = new HashMap<>();
+    private final Map<Long, String> handles = new HashMap<>();
+    private final Chats conversations = new Chats();
     private final RowIndex chats;
     private final RowIndex formerChats;
     private final RowIndex attachments;
@@ -44,19 +40,20 @@ final class MessageTables {
 
     /** A row of the table of messages with what other rows say about it. */
     record Message(
-            Row row,
-            Conversation conversation,
-            List<Row> attachments,
-            List<Tapbacks.Reaction> reactions,
-            boolean isDeleted) {}
+            Row row, Chats.Chat chat, List<Row> attachments, List<Tapbacks.Reaction> reactions, boolean isDeleted) {}
 
     MessageTables(ReadOnlyDatabase database) throws SQLException {
         this.database = database;
         messageColumns = select(MESSAGE, COLUMNS);
         attachmentColumns = select("attachment", "filename transfer_name mime_type total_bytes is_sticker");
-        scan("handle", "id", (id, row) -> addresses.put(id, normalize(row.getText("id"))));
+        scan("handle", "id", (id, row) -> handles.put(id, row.getText("id")));
         RowIndex members = index("chat_handle_join", "chat_id", "handle_id");
-        scan("chat", "chat_identifier display_name style", (id, row) -> addChat(id, row, members));
+        scan(
+                "chat",
+                "chat_identifier display_name style service_name",
+                (id, row) -> conversations.add(
+                        id, row, members.find(id).mapToObj(this::getHandle).toList()));
+        conversations.joinGroups();
         chats = index("chat_message_join", "message_id", "chat_id");
         formerChats = index("chat_recoverable_message_join", "message_id", "chat_id");
         attachments = index("message_attachment_join", "message_id", "attachment_id");
@@ -78,7 +75,7 @@ final class MessageTables {
     }
 
     String getAddress(long handle) {
-        return addresses.getOrDefault(handle, "");
+        return Chats.toAddress(getHandle(handle));
     }
 
     /** The sender's address, or empty for the user. */
@@ -114,13 +111,11 @@ final class MessageTables {
                         Tapbacks.isTapback(other) && Tapbacks.getTarget(other).equals(guid));
         List<Row> files = attachments.find(id).mapToObj(this::readAttachment).toList();
         OptionalLong former = formerChats.find(id).findFirst();
-        Conversation chat = conversations.get(chats.find(id).findFirst().orElse(former.orElse(0)));
-        return new Message(
-                row,
-                chat == null ? inferChat(row) : chat,
-                files,
-                Tapbacks.replay(reactions, this::getSender),
-                former.isPresent());
+        Chats.Chat chat = conversations
+                .find(chats.find(id).findFirst().orElse(former.orElse(0)))
+                .orElseGet(() ->
+                        conversations.infer(row.getText("cache_roomnames"), getHandle(row.getNumber("handle_id"))));
+        return new Message(row, chat, files, Tapbacks.replay(reactions, this::getSender), former.isPresent());
     }
 
     private Row readAttachment(long id) {
@@ -138,42 +133,8 @@ final class MessageTables {
         }
     }
 
-    private void addChat(long id, Row row, RowIndex members) {
-        String identifier = row.getText("chat_identifier");
-        List<String> others = members.find(id)
-                .mapToObj(this::getAddress)
-                .filter(address -> !address.isEmpty())
-                .distinct()
-                .sorted()
-                .toList();
-        String name = row.getText("display_name");
-        if (row.getNumber("style") == GROUP_STYLE) {
-            conversations.put(id, createGroup(identifier, name.isEmpty() ? String.join(", ", others) : name, others));
-        } else {
-            conversations.put(id, createDirectChat(others.size() == 1 ? others.getFirst() : normalize(identifier)));
-        }
-    }
-
-    private Conversation inferChat(Row message) {
-        String room = message.getText("cache_roomnames");
-        return room.isEmpty()
-                ? createDirectChat(getAddress(message.getNumber("handle_id")))
-                : createGroup(room, "", List.of());
-    }
-
-    private static Conversation createGroup(String identifier, String title, List<String> others) {
-        return new Conversation("id:group:" + identifier, title, others, List.of());
-    }
-
-    /** The SMS and the iMessages of one address are separate chats in the database, but one in the app. */
-    private static Conversation createDirectChat(String address) {
-        List<String> other = address.isEmpty() ? List.of() : List.of(address);
-        return new Conversation("id:" + address, address, other, other);
-    }
-
-    private static String normalize(String address) {
-        String number = PhoneNumbers.digits(address);
-        return number.isEmpty() ? address.toLowerCase(Locale.ROOT) : number;
+    private String getHandle(long id) {
+        return handles.getOrDefault(id, "");
     }
 
     private RowIndex index(String table, String key, String value) throws SQLException {

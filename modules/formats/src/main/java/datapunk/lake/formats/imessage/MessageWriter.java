@@ -11,6 +11,8 @@ import datapunk.lake.formats.imessage.MessageTables.Message;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.JsonTreeWriter;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.FormerConversation;
+import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MapLinks;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +67,7 @@ final class MessageWriter {
     private void add(long id, Message message) {
         Row row = message.row();
         sink.count(MessageTables.MESSAGE);
-        if (Tapbacks.isTapback(row) && tables.containsGuid(Tapbacks.getTarget(row))) {
+        if (Tapbacks.removesSticker(row) || (Tapbacks.isTapback(row) && tables.containsGuid(Tapbacks.getTarget(row)))) {
             sink.count("reactions");
         } else if (row.getMillis("date") == 0) {
             sink.reject("time-missing", "date", 0, "ROWID=" + id);
@@ -121,7 +123,12 @@ final class MessageWriter {
             putTexts(
                     message, "transfer_name", source.attachments().stream().map(file -> file.getText("transfer_name")));
         }
-        writer.write(source.conversation(), message, row.getText("guid"));
+        Chats.Chat chat = source.chat();
+        if (!chat.ownKey().equals(chat.conversation().key())) {
+            message.put(
+                    FormerConversation.ATTRIBUTE, new FormerConversation(ItemRecord.id(FEED, chat.ownKey())).text());
+        }
+        writer.write(chat.conversation(), message, row.getText("guid"));
     }
 
     /** Returns the current text. Earlier ones lose their map links, which deleting a location would not reach. */

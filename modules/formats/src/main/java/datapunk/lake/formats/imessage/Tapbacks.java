@@ -13,6 +13,7 @@ final class Tapbacks {
     private static final String TARGET = "associated_message_guid";
     private static final int ADDED = 2000;
     private static final int REMOVED = 3000;
+    private static final int STICKER_REMOVED = 3007;
     /** The type after these has its emoji in a column. */
     private static final List<String> EMOJI = List.of("❤️", "👍", "👎", "😂", "‼️", "❓");
 
@@ -24,6 +25,11 @@ final class Tapbacks {
     static boolean isTapback(Row row) {
         long type = row.getNumber(TYPE);
         return type >= ADDED && type <= REMOVED + EMOJI.size() && type % 1000 <= EMOJI.size();
+    }
+
+    /** Such a row has no file, and leaves the other reactions of its sender as they are. */
+    static boolean removesSticker(Row row) {
+        return row.getNumber(TYPE) == STICKER_REMOVED;
     }
 
     /** The GUID in {@code p:0/GUID} or {@code bp:GUID}. */

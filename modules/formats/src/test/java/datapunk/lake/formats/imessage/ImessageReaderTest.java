@@ -8,6 +8,7 @@ import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.SampleFiles;
 import datapunk.lake.formats.TestArchives;
+import datapunk.lake.model.FormerConversation;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Texts;
 import java.io.IOException;
@@ -20,11 +21,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ImessageReaderTest {
     private static final byte[] SAMPLE = SampleFiles.of("imessage");
@@ -77,6 +83,67 @@ final class ImessageReaderTest {
         assertContains(items.get(2).attributes(), "[{\"emoji\":\"❤️\",\"sender\":\"+15555550101\"}]");
         assertContains(items.get(3).attributes(), "\"earlierTexts\":[\"At one\"]");
         assertContains(items.get(4).attributes(), "\"status\":\"unsent\"");
+    }
+
+    private List<ItemRecord> readChats(String rows) throws IOException, SQLException {
+        return read(change("""
+                drop table chat; delete from chat_handle_join; delete from chat_message_join;
+                delete from message; delete from handle;
+                create table chat (chat_identifier, style, service_name, display_name);
+                """ + rows + """
+                insert into message (rowid, guid, text, date, handle_id, is_from_me)
+                select chat_id, chat_id, 'Hi', 700000000, min(handle_id), 0 from chat_handle_join group by 1;
+                insert into chat_message_join (chat_id, message_id) select rowid, rowid from chat""", "")).items();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RCS, '', '', 3, a",
+        "iMessage, Team, Team, 3, a",
+        "RCS, '', Team, 3, b",
+        "RCS, Team, Club, 3, b",
+        "RCS, '', '', 4, b",
+        "SMS, '', '', 3, b"
+    })
+    void aGroupStaysOneIfOnlyItsServiceChanges(String service, String name, String newName, int member, String key)
+            throws Exception {
+        List<ItemRecord> items = readChats("""
+                insert into handle (rowid, id) values (1, '+12025550101'), (2, 'b@x.org'), (3, 'B@x.org'), (4, 'c@x.org');
+                insert into chat values ('a', 43, 'SMS', '%s'), ('b', 43, '%s', '%s');
+                insert into chat_handle_join values (1, 1), (1, 2), (2, %d), (2, 1);
+                """.formatted(name, service, newName, member));
+
+        assertEquals(
+                List.of("id:group:a", "id:group:" + key),
+                items.stream().map(item -> item.parent().orElseThrow()).toList());
+        assertEquals(
+                key.equals("a"),
+                FormerConversation.find(items.getLast().attributes()).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(smsft)", "(smsfp)", "(smsft_fi)", " (SMSFP_of)", "(smsft)(smsft)", "(filtered)"})
+    void theSuffixOfAFilterIsNotPartOfAnAddress(String suffix) throws Exception {
+        ItemRecord item = readChats("""
+                insert into handle (rowid, id) values (1, '+12025550101%1$s');
+                insert into chat values ('+12025550101%1$s', 45, 'SMS', '');
+                insert into chat_handle_join values (1, 1);
+                """.formatted(suffix)).getFirst();
+
+        assertEquals(new Texts("+12025550101", "Hi", List.of("+12025550101"), List.of(), List.of()), item.texts());
+        assertEquals(Optional.of("id:+12025550101"), item.parent());
+        assertEquals(
+                ItemRecord.id(item.feed(), "id:+12025550101" + suffix.toLowerCase(Locale.ROOT)),
+                FormerConversation.find(item.attributes()).orElseThrow().id());
+    }
+
+    @Test
+    void aRemovedStickerIsAReactionThatChangesNoOther() throws Exception {
+        CollectingSink sink = read(change("""
+                insert into message (guid, date, handle_id, is_from_me, associated_message_type, associated_message_guid)
+                values ('S', 700009000, 1, 0, 3007, 'p:0/G3')""", ""));
+        assertEquals(read(SAMPLE).items(), sink.items());
+        assertEquals(List.of(), sink.reasons());
     }
 
     @Test

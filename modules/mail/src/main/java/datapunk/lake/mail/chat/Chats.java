@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.mail.query.AddressBook;
 import datapunk.lake.mail.query.People;
 import datapunk.lake.mail.query.StoredEmail;
+import datapunk.lake.model.FormerConversation;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import io.vertx.core.json.JsonArray;
@@ -173,15 +174,16 @@ public final class Chats {
     /** A conversation with its first message and its counts by month. */
     public JsonObject read(ChatApi.ReadConversation request) {
         Owner owner = request.owner();
-        Conversation conversation = conversation(owner, request.id());
+        UUID id = resolve(owner, request.id());
+        Conversation conversation = conversation(owner, id);
         List<Row> months = queries.list(
                         "months",
                         row -> row,
                         owner.shard(),
-                        request.id(),
+                        id,
                         conversation.zoneFor(request.zone()).getId())
                 .await();
-        ChatMessage first = page(owner, request.id(), START, 0, 1).stream()
+        ChatMessage first = page(owner, id, START, 0, 1).stream()
                 .findFirst()
                 .orElseThrow(UNKNOWN_CONVERSATION::exception)
                 .message();
@@ -203,8 +205,20 @@ public final class Chats {
                                 .toList()));
     }
 
+    /** The ID that a conversation has now. It is another one if a reader has joined it with an older conversation. */
+    private UUID resolve(Owner owner, UUID id) {
+        return queries
+                .list("joined", row -> row.getUUID(0), owner.shard(), id, new FormerConversation(id).text())
+                .await()
+                .stream()
+                .findFirst()
+                .orElse(id);
+    }
+
     /** A page of messages, oldest first. */
-    public JsonObject listMessages(ChatApi.ListMessages request) {
+    public JsonObject listMessages(ChatApi.ListMessages asked) {
+        var request = new ChatApi.ListMessages(
+                asked.owner(), resolve(asked.owner(), asked.conversation()), asked.anchor(), asked.limit());
         Owner owner = request.owner();
         UUID id = request.conversation();
         int limit = request.limit();

@@ -6,6 +6,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,20 +28,25 @@ record ConversationMarks(Statements statements, int shard) {
         return readBefore(conversation, ItemId.LAST_TIME + 1, 1).stream().findFirst();
     }
 
-    /** Marks both messages and calls, because a later export may have either. */
+    /** Marks both messages and calls, because a later export may have either, and the conversations that it joins. */
     void mark(ItemId entry, Part last, UUID[] readings) throws SQLException {
         Feed feed = Feed.measured(statements
                 .queryList("stream_feed", String.class, shard, last.stream().id())
                 .getFirst());
-        for (ObservationKind kind : KINDS) {
-            statements.update(
-                    "conversation_mark",
-                    Stream.of(feed, kind).id(),
-                    entry.text(),
-                    kind.code(),
-                    shard,
-                    entry.item(),
-                    readings);
+        List<UUID> conversations = new ArrayList<>(statements.queryList(
+                "conversation_formers", UUID.class, shard, last.stream().id(), entry.item()));
+        conversations.add(entry.item());
+        for (UUID conversation : conversations) {
+            for (ObservationKind kind : KINDS) {
+                statements.update(
+                        "conversation_mark",
+                        Stream.of(feed, kind).id(),
+                        entry.text(),
+                        kind.code(),
+                        shard,
+                        conversation,
+                        readings);
+            }
         }
     }
 

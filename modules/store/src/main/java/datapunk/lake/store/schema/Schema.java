@@ -105,7 +105,8 @@ public final class Schema {
             "V090_connection_oauth",
             "V091_offline_plays",
             "V092_document_refresh",
-            "V093_document_edits");
+            "V093_document_edits",
+            "V094_former_conversations");
 
     private Schema() {}
 

@@ -24,6 +24,7 @@ import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.deletion.JoinedConversations;
 import datapunk.lake.store.deletion.Quotations;
 import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.deletion.VersionMarks;
@@ -153,7 +154,8 @@ final class ChunkCommit {
         ContentIds ids = readContentIds(parts);
         for (Part part : parts) {
             Append append = part.append();
-            Observations reported = ids.assign(append.observations());
+            Observations reported =
+                    new JoinedConversations(connection, shard).separate(ids.assign(append.observations()));
             append.devices().forEach(devices::putIfAbsent);
             deletedItems.inheritMarks(reported);
             new VersionMarks(connection, shard).inherit(part.reading(), reported.items());
