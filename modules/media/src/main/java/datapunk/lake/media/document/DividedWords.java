@@ -119,7 +119,8 @@ final class DividedWords {
     private void joinWithNextLine(int number, MatchResult half) {
         List<Integer> starts = cells.get(number);
         int column = starts.reversed().stream()
-                .filter(start -> start <= half.start() && (start.equals(starts.getFirst()) || isColumn(number, start)))
+                .filter(start ->
+                        start <= half.start() && (start.equals(starts.getFirst()) || isAtColumn(number, start)))
                 .findFirst()
                 .orElse(0);
         for (int next = number + 1; next < Math.min(lines.size(), number + 1 + MAX_LINES_DOWN); next++) {
@@ -131,6 +132,11 @@ final class DividedWords {
                 }
             }
         }
+    }
+
+    /** The first line of a paragraph may be indented. */
+    private boolean isAtColumn(int number, int start) {
+        return IntStream.rangeClosed(start - MAX_INDENT, start).anyMatch(column -> isColumn(number, column));
     }
 
     private boolean isColumn(int number, int start) {

@@ -16,6 +16,9 @@ import java.util.zip.ZipFile;
 final class OfficeExtractor {
     private static final String WORKBOOK = "xl/workbook.xml";
 
+    /** The library for workbooks does not know the namespaces of "Strict Open XML". */
+    private static final String STRICT_WORKBOOK = "http://purl.oclc.org/ooxml/spreadsheetml/main";
+
     private final OfficeParts parts;
     private final PageCollector pages;
     private boolean hasParts;
@@ -33,6 +36,9 @@ final class OfficeExtractor {
             }
             if (parts.has(WORKBOOK) && Files.size(file) > SheetTexts.MAX_BYTES) {
                 return Extraction.withoutText(TextState.TOO_LARGE);
+            }
+            if (parts.read(WORKBOOK).contains(STRICT_WORKBOOK)) {
+                return Extraction.withoutText(TextState.UNSUPPORTED);
             }
             var created = CreationDate.find(parts.read("docProps/core.xml") + parts.read("meta.xml"));
             var extractor = new OfficeExtractor(parts, new PageCollector(limit));
@@ -78,9 +84,10 @@ final class OfficeExtractor {
         }
         // The styles of a text have its headers and footers. Those of sheets and slides have placeholders.
         add(
-                parts.list(type == FileType.WORD ? "(content|styles)\\.xml" : "content\\.xml"),
+                parts.list(type == FileType.WORD ? "(Object \\d+/)?content\\.xml|styles\\.xml" : "content\\.xml"),
                 type == FileType.SPREADSHEET ? Dialect.OPEN_SPREADSHEET : Dialect.OPEN_DOCUMENT);
-        add(parts.list(".*\\.x?html?"), Dialect.HTML);
+        boolean isBook = parts.has("META-INF/container.xml");
+        add(parts.list("(?!META-INF|__MACOSX).*\\.(x?html?" + (isBook ? "|xml)" : ")")), Dialect.HTML);
     }
 
     private void add(List<String> names, Dialect dialect) throws IOException {

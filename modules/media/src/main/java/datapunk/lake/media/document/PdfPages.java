@@ -1,15 +1,19 @@
 package datapunk.lake.media.document;
 
 import datapunk.lake.bus.media.DocumentSummary.FileType;
+import datapunk.lake.model.DividedWord;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes what {@code pdftotext} prints, joins the divided words of each page, and notes the pages that are garbled. */
 final class PdfPages {
     /** A longer page is passed on as it is. */
     private static final int MAX_PAGE_CHARS = 200_000;
+
+    private static final Pattern SOFT_HYPHEN = Pattern.compile("(?<=\\p{L})\u00ad(?=\\p{L})");
 
     private final PageCollector collector;
     private final StringBuilder page = new StringBuilder();
@@ -42,15 +46,26 @@ final class PdfPages {
             garbled.put(number, Extraction.Scan.CERTAIN);
         }
         DividedWords.Pages joined = DividedWords.joinAcross(previous, DividedWords.join(text));
-        collector.add(joined.first());
+        collect(joined.first());
         previous = joined.second() + "\f";
         number++;
     }
 
     private void flush() {
-        collector.add(previous).add(page.toString());
+        collect(previous + page);
         previous = "";
         page.setLength(0);
+    }
+
+    /** Some programs write every hyphen as a soft one, and others keep those that they have not used. */
+    private void collect(String text) {
+        collector.add(
+                text.indexOf('\u00ad') < 0
+                        ? text
+                        : SOFT_HYPHEN
+                                .matcher(text)
+                                .replaceAll(DividedWord.JOINT)
+                                .replace('\u00ad', '-'));
     }
 
     Extraction finish(boolean isCut, @Nullable Instant created) {

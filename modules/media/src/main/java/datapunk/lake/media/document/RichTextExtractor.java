@@ -33,6 +33,7 @@ final class RichTextExtractor extends RtfListenerAdaptor {
     private final PageCollector pages;
     private final Deque<Group> outer = new ArrayDeque<>();
     private Group group = new Group();
+    private boolean isAtGroupStart;
     private boolean isComplete;
 
     /** What applies from a command to the end of its group. */
@@ -100,6 +101,7 @@ final class RichTextExtractor extends RtfListenerAdaptor {
         }
         outer.push(group);
         group = group.createInner();
+        isAtGroupStart = true;
     }
 
     @Override
@@ -108,11 +110,13 @@ final class RichTextExtractor extends RtfListenerAdaptor {
             endParagraph();
         }
         group = outer.isEmpty() ? group : outer.pop();
+        isAtGroupStart = false;
         isComplete |= outer.isEmpty();
     }
 
     @Override
     public void processString(String text) {
+        isAtGroupStart &= text.isBlank();
         // Some programs close the outermost group too early, so text after it counts as well.
         if (!group.isSkipped && !group.isDeleted) {
             pages.add(text);
@@ -121,11 +125,13 @@ final class RichTextExtractor extends RtfListenerAdaptor {
 
     @Override
     public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
-        if (optional || command.getCommandType() == CommandType.Destination) {
+        // Within a group, old versions of OpenOffice also mark some formatting as optional.
+        boolean isUnknown = isAtGroupStart && (optional || command == Command.optionalcommand);
+        isAtGroupStart = false;
+        if (isUnknown || command.getCommandType() == CommandType.Destination) {
             enterDestination(command.getCommandName());
         }
         switch (command) {
-            case optionalcommand -> group.isSkipped = true;
             case deleted -> group.isDeleted = !hasParameter || parameter != 0;
             case plain -> group.isDeleted = false;
             case intbl -> group.isInTable = true;

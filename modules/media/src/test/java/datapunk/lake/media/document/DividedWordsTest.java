@@ -27,6 +27,16 @@ class DividedWordsTest {
     }
 
     @Test
+    void anIndentedLineBelongsToItsColumn() {
+        assertEquals("one first\ntwo second\nthree third\nfour A re|port\nfive on interest|free W-4", read("""
+                        one      first
+                        two      second
+                        three    third
+                        four        A re-
+                        five     port on interest\u00adfree W\u00ad4"""));
+    }
+
+    @Test
     void aRealHyphenStaysWhereThatIsKnown() {
         for (String text :
                 List.of("Baden-\nWürttemberg", "Ein-\nund Ausgang", "RE-\n2023", "5 -\nless", "pre- or post")) {

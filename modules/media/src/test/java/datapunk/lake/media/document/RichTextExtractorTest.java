@@ -53,7 +53,7 @@ class RichTextExtractorTest {
         assertEquals(
                 "Head\nLink kept\nNote\n\nBox\nA  B\nC:\\bin3 end",
                 read("{\\info{\\author Ada}}{\\header Head}{\\field{\\*\\fldinst HYPERLINK x}{\\fldrslt Link}} "
-                        + "{\\deleted gone}kept{\\footnote Note}{\\*\\madeup no}"
+                        + "{\\deleted gone}{\\b\\*\\cs7 kept}{\\footnote Note}{\\*\\madeup no}"
                         + "{\\shp{\\*\\shpinst{\\sp{\\sn a}{\\sv 1}}{\\shptxt Box}}{\\shprslt Box}}"
                         + "{\\pict\\bin3 }{}}\\intbl A\\par\\cell B\\cell\\row\\pard C:\\\\bin3 end"));
     }
