@@ -106,7 +106,8 @@ public final class Schema {
             "V091_offline_plays",
             "V092_document_refresh",
             "V093_document_edits",
-            "V094_former_conversations");
+            "V094_former_conversations",
+            "V095_health_means");
 
     private Schema() {}
 
