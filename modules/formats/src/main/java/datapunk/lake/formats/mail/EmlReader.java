@@ -36,10 +36,10 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 6 has the corrections of version 6 of mbox. */
+    /** Version 7 has the corrections of version 7 of mbox. */
     @Override
     public int version() {
-        return 6;
+        return 7;
     }
 
     @Override

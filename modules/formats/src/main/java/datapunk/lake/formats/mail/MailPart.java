@@ -87,6 +87,11 @@ final class MailPart {
         return isBase64;
     }
 
+    /** Whether the line that was just added is its first, and has the signature of a {@code winmail.dat} in base64. */
+    boolean isAtWrapperStart(MailLines lines) {
+        return isBase64 && size == lines.to() - lines.from() && size > 0 && !isText() && lines.startsWith("eJ8+I");
+    }
+
     /** Whether it is HTML. */
     boolean isHtml() {
         return type.equals("text/html");

@@ -31,11 +31,11 @@ public final class MboxReader implements FormatReader {
 
     /**
      * Version 4 replaces a date in the future, and keeps different emails with the same ID and time apart. Version 5
-     * reads nested comments in addresses. Version 6 adds checksums.
+     * reads nested comments in addresses. Version 6 adds checksums, and version 7 the files in winmail.dat.
      */
     @Override
     public int version() {
-        return 6;
+        return 7;
     }
 
     @Override

@@ -2,11 +2,15 @@ package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.james.mime4j.codec.Base64InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,8 @@ final class Message {
     private static final int DEEPEST = 50;
 
     private static final int MOST_PARTS = 1000;
+    /** Opening a file in a {@code winmail.dat} decodes all that come before it. */
+    private static final int MOST_PACKED_FILES = 200;
     /** Most bytes of texts that are kept; HTML and its encoding take several bytes for each character. */
     private static final int MOST_BYTES = 1 << 20;
     /** Most bytes of heap for the headers of all parts, roughly. */
@@ -39,6 +45,10 @@ final class Message {
     private final Headers headers;
     private final List<Container> containers = new ArrayList<>();
     private final List<MailPart> parts = new ArrayList<>();
+    private final List<PackedFile> packedFiles = new ArrayList<>();
+    private Optional<PackedFile> packedBody = Optional.empty();
+    private @Nullable MailPart current;
+    private boolean isRead;
     private int alternatives;
     /** Bytes of texts that may still be kept. */
     private int room = MOST_BYTES;
@@ -71,30 +81,87 @@ final class Message {
     }
 
     private void readBody() throws IOException {
-        MailPart part = begin(headers, 0);
-        while (lines.next()) {
-            if (containers.isEmpty() && lines.beginsMail()) {
-                if (part == null || part.isBase64()) {
-                    lines.divide();
-                    return;
+        current = begin(headers, 0);
+        while (readLine()) {
+            if (current != null && current.isAtWrapperStart(lines)) {
+                unpack(current);
+            }
+        }
+    }
+
+    /** Adds the next line to its part. Returns false if the message has ended. */
+    private boolean readLine() throws IOException {
+        isRead = isRead || !lines.next();
+        if (isRead) {
+            return false;
+        }
+        if (containers.isEmpty() && lines.beginsMail()) {
+            if (current == null || current.isBase64()) {
+                lines.divide();
+                isRead = true;
+                return false;
+            }
+            mailsWithin++;
+        }
+        int container = lines.isLineStart() && lines.startsWith("--") ? container() : -1;
+        if (container >= 0) {
+            boolean last = isLast(containers.get(container).boundary());
+            containers
+                    .subList(last ? container : container + 1, containers.size())
+                    .clear();
+            current = last
+                    ? null
+                    : begin(
+                            Headers.read(lines, decoder),
+                            containers.get(container).alternatives());
+        } else if (current != null) {
+            current.add(lines);
+        }
+        ended = lines.isLineEnded() || container >= 0;
+        return true;
+    }
+
+    /** Lists the files of a {@code winmail.dat} while its lines go by, so that it may have any size. */
+    private void unpack(MailPart wrapper) throws IOException {
+        var bytes = new Base64InputStream(new PartContent(wrapper));
+        TnefReader reader = TnefReader.read(bytes, wrapper, decoder, MOST_PACKED_FILES - packedFiles.size());
+        packedFiles.addAll(reader.listFiles());
+        packedBody = packedBody.or(reader::findBody);
+    }
+
+    /** The encoded content of a part from the current line on, without line breaks. */
+    private final class PartContent extends InputStream {
+        private final MailPart part;
+        private int at = lines.from();
+
+        PartContent(MailPart part) {
+            this.part = part;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return hasMore() ? lines.bytes()[at++] & 0xff : -1;
+        }
+
+        @Override
+        public int read(byte[] target, int from, int length) throws IOException {
+            if (!hasMore()) {
+                return -1;
+            }
+            int count = Math.min(length, lines.to() - at);
+            System.arraycopy(lines.bytes(), at, target, from, count);
+            at += count;
+            return count;
+        }
+
+        private boolean hasMore() throws IOException {
+            while (!isRead && part.equals(current)) {
+                if (at < lines.to()) {
+                    return true;
                 }
-                mailsWithin++;
+                at = readLine() ? lines.from() : at;
             }
-            int container = lines.isLineStart() && lines.startsWith("--") ? container() : -1;
-            if (container >= 0) {
-                boolean last = isLast(containers.get(container).boundary());
-                containers
-                        .subList(last ? container : container + 1, containers.size())
-                        .clear();
-                part = last
-                        ? null
-                        : begin(
-                                Headers.read(lines, decoder),
-                                containers.get(container).alternatives());
-            } else if (part != null) {
-                part.add(lines);
-            }
-            ended = lines.isLineEnded() || container >= 0;
+            return false;
         }
     }
 
@@ -222,5 +289,12 @@ final class Message {
     /** The files that belong to it. */
     List<MailPart> files() {
         return parts.stream().filter(part -> !part.isText()).toList();
+    }
+
+    /** Lists the files inside its {@code winmail.dat}. The text in there is one more, if the message has no other. */
+    List<PackedFile> listPackedFiles() {
+        return packedBody.isEmpty() || !text().isEmpty()
+                ? packedFiles
+                : Stream.concat(packedFiles.stream(), packedBody.stream()).toList();
     }
 }

@@ -159,11 +159,11 @@ final class MessageItem {
                 attributes.putJson(name, array(all));
             }
         });
-        List<MailPart> files = message.files();
+        List<String> files = new ArrayList<>();
+        message.files().forEach(part -> files.add(file(part.fileName(), part.type(), part.size())));
+        message.listPackedFiles().forEach(packed -> files.add(file(packed.name(), packed.type(), packed.size())));
         if (!files.isEmpty()) {
-            attributes.putJson(
-                    "attachments",
-                    "[" + String.join(",", files.stream().map(MessageItem::file).toList()) + "]");
+            attributes.putJson("attachments", "[" + String.join(",", files) + "]");
         }
         String json = attributes.build();
         return json == null ? "{}" : json;
@@ -192,11 +192,11 @@ final class MessageItem {
         return array.append(']').toString();
     }
 
-    private static String file(MailPart part) {
+    private static String file(String name, String type, long size) {
         var file = new AttributesBuilder();
-        file.put("name", part.fileName());
-        file.put("type", part.type());
-        file.putJson("size", Long.toString(part.size()));
+        file.put("name", name);
+        file.put("type", type);
+        file.putJson("size", Long.toString(size));
         return String.valueOf(file.build());
     }
 }

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The structure of one email, for display. It is parsed as in an import, and contents are read on demand. */
 public final class MimeMessage {
@@ -52,12 +53,17 @@ public final class MimeMessage {
                 new String(header.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1), DECODER);
     }
 
-    /** Its texts and files, in order. */
+    /** Its texts and files, in order. Those inside a {@code winmail.dat} come last, so the others keep their numbers. */
     public List<MimePart> parts() {
-        boolean single = !message.headers().value("Content-Type").startsWith("multipart/");
-        return message.parts().stream()
-                .map(part -> new MimePart(bytes, part, single ? end : part.end()))
+        return Stream.concat(
+                        message.parts().stream().map(part -> new MimePart(bytes, part, findEnd(part), null)),
+                        message.listPackedFiles().stream()
+                                .map(file -> new MimePart(bytes, file.wrapper(), findEnd(file.wrapper()), file)))
                 .toList();
+    }
+
+    private long findEnd(MailPart part) {
+        return message.headers().value("Content-Type").startsWith("multipart/") ? part.end() : end;
     }
 
     /** Whether its {@code Date} header states the same time as this one, or neither states any. */

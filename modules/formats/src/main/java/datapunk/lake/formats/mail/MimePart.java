@@ -5,22 +5,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.apache.james.mime4j.codec.Base64InputStream;
 import org.apache.james.mime4j.codec.QuotedPrintableInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** A text or a file in a {@link MimeMessage}. */
 public final class MimePart {
     private final MailBytes bytes;
     private final MailPart part;
     private final long end;
+    private final @Nullable PackedFile packed;
 
-    MimePart(MailBytes bytes, MailPart part, long end) {
+    /** @param packed the file inside the part that is meant, or null for the part itself */
+    MimePart(MailBytes bytes, MailPart part, long end, @Nullable PackedFile packed) {
         this.bytes = bytes;
         this.part = part;
         this.end = end;
+        this.packed = packed;
     }
 
     /** The declared media type, in lower case. */
     public String type() {
-        return part.type();
+        return packed == null ? part.type() : packed.type();
     }
 
     /** Whether it is plain text or HTML that belongs to the body. */
@@ -35,17 +39,17 @@ public final class MimePart {
 
     /** The declared file name, or empty. */
     public String fileName() {
-        return part.fileName();
+        return packed == null ? part.fileName() : packed.name();
     }
 
     /** Its size in bytes: exact for base64, otherwise as encoded. */
     public long size() {
-        return part.size();
+        return packed == null ? part.size() : packed.size();
     }
 
     /** A decoded header, or empty. */
     public String header(String name) {
-        return part.headers().text(name);
+        return packed == null ? part.headers().text(name) : "";
     }
 
     /** A parameter of its content type, or empty. */
@@ -61,6 +65,14 @@ public final class MimePart {
             case "quoted-printable" -> new QuotedPrintableInputStream(encoded);
             default -> encoded;
         };
+        if (packed != null) {
+            try {
+                decoded = packed.content().open(decoded);
+            } catch (IOException e) {
+                encoded.close();
+                throw e;
+            }
+        }
         // The decoders do not close their source.
         return new FilterInputStream(decoded) {
             @Override
