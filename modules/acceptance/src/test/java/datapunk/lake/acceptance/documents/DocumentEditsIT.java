@@ -8,10 +8,10 @@ import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.app.client.DocumentClient;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.sample.PdfWriter;
-import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -23,8 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,8 +42,8 @@ final class DocumentEditsIT {
             "lease.pdf 2019-02-03 file",
             "Steinway 2015-03-04 edit");
 
-    private static LakeUnderTest lake;
-    private static LakeHttp http;
+    private final LakeUnderTest lake = PackageLake.newAccount();
+    private final LakeHttp http = new LakeHttp(lake);
 
     @TempDir
     Path folder;
@@ -52,20 +51,13 @@ final class DocumentEditsIT {
     private Path files;
     private String importId;
 
-    @BeforeAll
-    static void start(@TempDir Path data) {
-        lake = LakeUnderTest.fresh(data);
-        http = new LakeHttp(lake);
-    }
-
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void close() {
         lake.close();
     }
 
     @BeforeEach
-    void fillANewAccount() throws IOException {
-        lake.switchToNewAccount();
+    void fill() throws IOException {
         files = Files.createDirectory(folder.resolve("files"));
         Files.write(files.resolve(POLICY), PdfWriter.write(LocalDate.of(2024, 8, 9), "Health insurance"));
         Files.write(files.resolve("lease.pdf"), PdfWriter.write(LocalDate.of(2019, 2, 3), "3 February 2019"));
@@ -83,38 +75,38 @@ final class DocumentEditsIT {
         }
     }
 
-    private static String upload(Path... paths) throws IOException {
+    private String upload(Path... paths) throws IOException {
         String id = http.upload(Stream.of(paths).map(LakeHttp.Upload::new).toArray(LakeHttp.Upload[]::new))
                 .getString("id");
         lake.settle();
         return id;
     }
 
-    private static List<JsonObject> read(String path, String field) {
+    private List<JsonObject> read(String path, String field) {
         return EditClient.objects(http.json(path).getJsonArray(field)).toList();
     }
 
     /** Reads the list one document at a time, so that the cursor must follow the edits too. */
-    private static List<String> describe(String filter) {
+    private List<String> describe(String filter) {
         List<String> lines = new ArrayList<>();
         String after = "";
         do {
             JsonObject page = http.json("/api/documents?limit=1&" + filter + after);
             EditClient.objects(page.getJsonArray("documents"))
-                    .map(DocumentEditsIT::describe)
+                    .map(this::describe)
                     .forEach(lines::add);
             after = page.getString("next") == null ? "" : "&after=" + page.getString("next");
         } while (!after.isEmpty());
         return lines;
     }
 
-    private static String describe(JsonObject file) {
+    private String describe(JsonObject file) {
         String title = Objects.requireNonNullElse(file.getString("title"), file.getString("name"));
         String time = file.getString("time");
         return time == null ? title : title + " " + time.substring(0, 10) + " " + file.getString("timeFrom");
     }
 
-    private static String findId(String name) {
+    private String findId(String name) {
         return read("/api/documents", "documents").stream()
                 .filter(file -> file.getString("name").equals(name))
                 .findFirst()
@@ -122,7 +114,7 @@ final class DocumentEditsIT {
                 .getString("id");
     }
 
-    private static List<String> search(String query) {
+    private List<String> search(String query) {
         lake.settle();
         return read("/api/search?mode=words&parse=true&q=" + query, "results").stream()
                 .map(hit -> hit.getString("title") + " " + hit.getString("date"))
@@ -130,35 +122,34 @@ final class DocumentEditsIT {
                 .toList();
     }
 
-    private static String edit(String name, @Nullable String title, @Nullable String date) {
+    private String edit(String name, @Nullable String title, @Nullable String date) {
         return new DocumentClient(lake.client).edit(findId(name), title, date).getFirst();
     }
 
-    private static void editLetterAndBill() {
+    private void editLetterAndBill() {
         edit("letter.txt", "Landlord", "2022-12-31");
         edit("bill.pdf", "Steinway", "2015-03-04");
     }
 
-    private static void change(String action, String id) {
+    private void change(String action, String id) {
         MemberLake.json(200, http.post("/api/items/" + action, JsonObject.of("ids", List.of(id))));
     }
 
-    private static @Nullable String readSuggestion(String name) {
+    private @Nullable String readSuggestion(String name) {
         return http.json("/api/documents/" + findId(name)).getString("suggestedDate");
     }
 
     @Test
-    void aNameDatesADocumentAlsoInAnExistingLakeAndItsTextOnlySuggests() {
+    void aNameDatesADocumentAlsoInAnExistingLakeAndItsTextOnlySuggests() throws IOException {
         assertEquals(IMPORTED, describe(""));
         assertEquals("2022-12-31", readSuggestion("letter.txt"));
         assertNull(readSuggestion("lease.pdf"), "it already has that date");
 
-        lake.database().execute("update document_text set named = default, name_due = default");
-        String account = lake.key();
-        lake.close();
-        lake.start();
-        lake.switchTo(account);
-        Await.until("the names are read again", () -> describe("").equals(IMPORTED));
+        lake.database()
+                .execute("update document_text set named = default, name_due = default where shard_key = "
+                        + lake.readAccountId());
+        upload(Files.writeString(folder.resolve("wakes the extraction.eml"), MediaLake.mail("Plain", "No file")));
+        assertEquals(IMPORTED, describe(""));
         assertEquals(List.of(POLICY + " 2021-01-23"), search("insurance+in+2021"));
         assertEquals(List.of(), search("insurance+in+2024"));
     }
@@ -226,7 +217,7 @@ final class DocumentEditsIT {
         assertEquals(List.of(), read("/api/corrections", "corrections"));
     }
 
-    private static HttpResponse<String> send(String secret, JsonObject... corrections) {
+    private HttpResponse<String> send(String secret, JsonObject... corrections) {
         String body = JsonObject.of("corrections", List.of(corrections)).encode();
         return new MemberLake(lake).send(secret, "POST", "/api/corrections", body);
     }
