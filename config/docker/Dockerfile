@@ -23,7 +23,7 @@ RUN mkdir -p /usr/share/man/man1 \
     && echo 'create_main_cluster = false' >>/etc/postgresql-common/createcluster.conf \
     && apt-get install -y --no-install-recommends openjdk-25-jre-headless curl tini libnss-wrapper \
         postgresql-17 postgresql-17-postgis-3 pgbackrest redis-server \
-        libvips-tools ffmpeg poppler-utils catdoc tesseract-ocr tesseract-ocr-deu \
+        libvips-tools ffmpeg poppler-utils poppler-data catdoc tesseract-ocr tesseract-ocr-deu \
     && rm -rf /var/lib/apt/lists/* /etc/ssl/*/ssl-cert-snakeoil.* \
     && useradd --uid 10001 --user-group --create-home lake \
     && install -d -o lake -g lake -m 700 /data \

@@ -20,6 +20,8 @@ export const readExtraction = () => getJson<Omit<DocumentStatus, 'ocr'>>('/api/d
 
 export const setOcr = (enabled: boolean, languages?: string[]) => putJson<DocumentStatus>('/api/documents/ocr', { enabled, languages })
 
+export const recogniseDocument = (id: string) => send(`${pathOf(id)}/ocr`, { method: 'POST' })
+
 export const formatPagePath = (id: string, page: number): string => `${pathOf(id)}/pages/${page}`
 
 export const readPageImage = async (path: string, size: ThumbnailSize, signal: AbortSignal): Promise<Blob> => (await send(`${path}?size=${size}`, { signal })).blob()

@@ -1,14 +1,15 @@
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download'
   import Pencil from '@lucide/svelte/icons/pencil'
+  import ScanText from '@lucide/svelte/icons/scan-text'
   import X from '@lucide/svelte/icons/x'
-  import { type DocumentDetails, readDocument, readOriginal } from '../api/documents'
+  import { type DocumentDetails, readDocument, readOriginal, recogniseDocument } from '../api/documents'
   import { ApiError, errorText } from '../api/http'
-  import { explainState, formatDay, formatTitle } from '../logic/documents'
+  import { formatDay, formatTitle } from '../logic/documents'
   import { isTyping } from '../logic/keys'
   import { reasonOf } from '../logic/photos'
   import { formatRoute } from '../logic/url'
-  import { Loaded } from '../mail/loaded.svelte'
+  import { failureText, Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
   import Toasts from '../parts/Toasts.svelte'
@@ -18,6 +19,7 @@
   import { bytes } from '../words/format'
   import DateSuggestion from './DateSuggestion.svelte'
   import EditDocument from './EditDocument.svelte'
+  import Notice from './Notice.svelte'
   import Origin from './Origin.svelte'
   import Pages from './Pages.svelte'
 
@@ -27,7 +29,7 @@
   const cameFromPage = router.previous === formatRoute({ ...router.route, document: undefined })
   const titleId = $props.id()
   const d = w.documents
-  const loaded = new Loaded<DocumentDetails>({ key: () => id, load: (signal) => readDocument(id, signal), isPending: (found) => found.state === 'pending' })
+  const loaded = new Loaded<DocumentDetails>({ key: () => id, load: (signal) => readDocument(id, signal), isPending: (found) => found.state === 'pending' || found.recognition === 'running' })
   let dialog: HTMLDialogElement
   let pages = $state<ReturnType<typeof Pages>>()
   let editButton = $state<HTMLButtonElement>()
@@ -48,6 +50,13 @@
     isDownloading = false
   }
 
+  /** Its buttons go once it runs, so the focus moves to the dialog. */
+  async function recognise() {
+    failure = ''
+    dialog.focus()
+    await recogniseDocument(id).then(loaded.retry, (e: unknown) => (failure = e instanceof ApiError && e.code === 'media-tool-missing' ? d.ocr.missing : failureText(e)))
+  }
+
   /** The page below must not react to keys, except to the one for undo. */
   function onkeydown(e: KeyboardEvent) {
     if (e.key === 'z' && (e.ctrlKey || e.metaKey)) return
@@ -56,11 +65,12 @@
   }
 </script>
 
-<dialog bind:this={dialog} {onclose} {onkeydown} aria-labelledby={titleId} data-testid="document-viewer">
+<dialog bind:this={dialog} tabindex="-1" {onclose} {onkeydown} aria-labelledby={titleId} data-testid="document-viewer">
   <div class="title">
     <h2 id={titleId} title={file && formatTitle(file)}><bdi>{file ? formatTitle(file) : w.pages.documents}</bdi></h2>
     {#if file}
       {#if file.type !== 'screenshot'}<button bind:this={editButton} class="button plain icon tool" aria-label={d.edit.open} title={d.edit.open} onclick={() => (isEditing = true)}><Pencil size={20} strokeWidth={1.75} /></button>{/if}
+      {#if file.recognition === 'available'}<button class="button plain icon tool" aria-label={d.ocr.recognise} title={d.ocr.recognise} onclick={recognise}><ScanText size={20} strokeWidth={1.75} /></button>{/if}
       <button class="button plain icon tool" aria-label={d.download} title={d.download} aria-busy={isDownloading} onclick={() => download(file.name)}><Download size={20} strokeWidth={1.75} /></button>
       {#if isOwnItem}<ItemActions ids={[id]} title={formatTitle(file)} iconsOnly ondone={() => dialog?.close()} />{/if}
     {/if}
@@ -73,9 +83,7 @@
       {#if file.suggestedDate}<DateSuggestion id={file.id} date={file.suggestedDate} onapply={() => editButton?.focus()} />{/if}
       {#if file.message}<Origin {file} />{/if}
       {#if file.copies.length}<details><summary>{d.copies(file.copies.length)}</summary>{#each file.copies as copy, i (i)}<Origin file={copy} />{/each}</details>{/if}
-      {#if file.state !== 'ready' || file.truncated}
-        <p class="notice" role="status">{explainState(file) || d.truncated} {#if file.state === 'needs-ocr'}<a class="button" href="#/settings/ocr">{d.ocr.settings}</a>{/if}</p>
-      {/if}
+      <Notice {file} onrecognise={recognise} />
       {#if failure}<p class="wrong" role="alert">{failure}</p>{/if}
     {/if}
   </div>
@@ -121,14 +129,5 @@
   summary {
     padding: 2px 0;
     cursor: pointer;
-  }
-
-  .notice {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s4) var(--s12);
-    margin-top: var(--s4);
-    font: var(--t16);
   }
 </style>

@@ -3408,6 +3408,24 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/DocumentDetails'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/documents/{id}/ocr:
+    post:
+      tags: [documents]
+      operationId: recogniseDocument
+      x-access: member
+      summary: Recognise all pages of a PDF, or a screenshot.
+      description: >-
+        This also works while text recognition is off. It runs in the background until `recognition` is `done`. Fails
+        with `ocr-unsupported` for other documents, and with `media-tool-missing` without Tesseract.
+      parameters:
+        - {$ref: '#/components/parameters/DocumentId'}
+      responses:
+        '200':
+          description: The request is stored.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentDetails'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/documents/{id}/original:
     get:
       tags: [documents]
@@ -6426,11 +6444,12 @@ components:
       allOf:
         - {$ref: '#/components/schemas/DocumentSummary'}
         - type: object
-          required: [texts, copies, suggestedDate]
+          required: [texts, copies, suggestedDate, recognition]
           properties:
             texts: {type: array, items: {type: string}, description: 'The plain text of each page, or a single text if it has no pages.'}
             copies: {type: array, items: {$ref: '#/components/schemas/DocumentSummary'}, description: Up to 100 other files and attachments with the same content.}
             suggestedDate: {type: [string, 'null'], format: date, description: 'A date from its first lines, unless it has that date or an edited one. It is never applied by itself.'}
+            recognition: {type: [string, 'null'], enum: [available, running, done, null], description: 'Whether all of its pages can be recognised, are being recognised on request, or have been. Null if it has no such pages.'}
     DocumentList:
       type: object
       description: '`types`, `years` and `sources` count the documents for each value of one filter, given the other two.'

@@ -2,6 +2,7 @@ package datapunk.lake.acceptance.documents;
 
 import static datapunk.lake.acceptance.support.EmailAttachments.attach;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +22,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -266,6 +268,69 @@ final class DocumentTextIT {
         assertEquals(2, readStoredText().split("Password: •••", -1).length - 1, readStoredText());
         assertEquals(1, search("stamped").size());
         assertEquals(0, readProgress().getLong("secondsLeft"));
+    }
+
+    @Test
+    void aDividedWordIsFoundWholeAndByItsHalvesAndUtf16NeedsNoMark() throws Exception {
+        load(
+                write("policy.pdf", PdfWriter.write("Cover", "It covers the house-\nhold of self-\nemployed people.")),
+                write("note.txt", "Über die Straßenbahn".getBytes(UTF_16LE)),
+                write("a.zip", MediaLake.zip(ZipEntry.DEFLATED, Map.of("binary.txt", new byte[] {1, 2, 3, 4}))));
+
+        for (String words : List.of("household", "employed", "%22the+household+of%22", "%22self-employed+people%22")) {
+            assertEquals(2, search(words).getFirst().getJsonObject("document").getInteger("page"), words);
+        }
+        assertEquals(
+                "It covers the household\nof selfemployed\npeople.",
+                read("policy.pdf").getJsonArray("texts").getString(1).strip());
+        assertEquals(List.of("note.txt"), pick(search("strassenbahn"), "title"));
+        assertEquals("unsupported", read("binary.txt").getString("state"));
+    }
+
+    @Test
+    void aRequestRecognisesOneDocumentAndAnUpgradeKeepsThatText() throws Exception {
+        for (String name : List.of("pdf-garbled-text.pdf", "scan-with-stamp.pdf")) {
+            try (InputStream in = DocumentTextIT.class.getResourceAsStream(name)) {
+                write(name, in.readAllBytes());
+            }
+        }
+        write("gone.pdf", INVOICE);
+        write("letter.rtf", "{\\rtf1 first\\\nsecond}".getBytes(UTF_8));
+        load(folder);
+        assertEquals("needs-ocr", read("pdf-garbled-text.pdf").getString("state"));
+        assertTrue(requestRecognition("letter.rtf").contains("ocr-unsupported"));
+
+        assertTrue(requestRecognition("pdf-garbled-text.pdf").contains("\"recognition\""));
+        Await.until(
+                "it is read",
+                () -> read("pdf-garbled-text.pdf").getString("recognition").equals("done"));
+        assertEquals("ready", read("pdf-garbled-text.pdf").getString("state"));
+        assertFalse(readStoredText().contains("5RELQ"), "the garbled text is gone");
+        assertEquals("needs-ocr", read("scan-with-stamp.pdf").getString("state"), "recognition is still off");
+
+        Files.delete(folder.resolve("gone.pdf"));
+        lake.database().execute("""
+                update document_text set extraction = 'OUTDATED', text = case when type = 'WORD' then 'firstsecond' else text end,
+                    state = 'READY', scanned = case when requested then scanned else '{}' end""");
+        http.post("/api/media/scan", JsonObject.of());
+        lake.settle();
+        assertEquals("needs-ocr", read("scan-with-stamp.pdf").getString("state"));
+        for (var found : Map.of("second", "letter.rtf", "dishwasher", "pdf-garbled-text.pdf", "tuning", "gone.pdf")
+                .entrySet()) {
+            assertEquals(List.of(found.getValue()), pick(search(found.getKey()), "title"));
+            assertEquals("ready", read(found.getValue()).getString("state"));
+        }
+    }
+
+    private static JsonObject read(String name) {
+        List<JsonObject> all = list("");
+        return http.json(
+                "/api/documents/" + all.get(pick(all, "name").indexOf(name)).getString("id"));
+    }
+
+    private static String requestRecognition(String name) {
+        return http.post("/api/documents/" + read(name).getString("id") + "/ocr", JsonObject.of())
+                .body();
     }
 
     private static JsonObject readProgress() {

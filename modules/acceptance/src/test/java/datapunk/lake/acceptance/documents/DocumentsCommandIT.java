@@ -39,6 +39,8 @@ class DocumentsCommandIT {
             assertPrints(0, "Text recognition is off", program.run("documents", "ocr", "off"));
             assertPrints(2, "Specify on or off", program.run("documents", "ocr", "maybe"));
 
+            assertPrints(0, "recognised", program.run("documents", "recognise", id));
+
             assertPrints(0, "Undo with", program.run("documents", "edit", id, "--title=Bike", "--date=suggested"));
             assertPrints(0, "Bike", program.run("documents", "--year", "2020"));
             assertPrints(1, "date must be a date", program.run("documents", "edit", id, "--date=May"));

@@ -137,8 +137,15 @@ class DocumentsPageIT extends BrowserTestCase {
             assertThat(session.byTestId("open-document")).isFocused();
 
             session.go("#/documents").awaitText("scan.pdf").click();
+            session.checkPage("document-scan");
             session.awaitText("Open Settings").click();
             assertThat(session.byTestId("ocr")).isInViewport();
+
+            session.go("#/documents").awaitText("scan.pdf").click();
+            session.awaitText("Recognise now").press("Enter");
+            session.awaitText("This document contains no text");
+            assertThat(session.page.getByLabel("Recognise the text of all pages"))
+                    .hasCount(0);
         }
     }
 }

@@ -113,6 +113,7 @@ final class WriteCases {
         add(OWN, "PUT /api/search/settings", "{'meaning':false}", "embedding_state");
         add(OWN, "PUT /api/street-labels", "{'tileServer':''}", "tile_consent");
         add(OWN, "PUT /api/documents/ocr", "{'enabled':false}", "ocr_setting");
+        add(BY_ID, "POST /api/documents/{document}/ocr", "", "document_text");
         // Members may not post to this machine, and a test must not name another one.
         add(ADMINISTRATOR, "POST /api/webhooks", "{'url':'{receiver}','type':['import']}", "webhook");
         add(BY_ID, "POST /api/webhooks/{webhook}/test", "", "webhook");

@@ -31,6 +31,11 @@ public record DocumentClient(LakeClient lake) {
         return new EditClient(lake).addAll(corrections);
     }
 
+    /** Asks for the recognition of all pages of a document, and returns it as it is now. */
+    public JsonObject recognise(String id) {
+        return lake.send("POST", "/api/documents/" + LakeClient.encoded(id) + "/ocr", null);
+    }
+
     /** Starts to download a document. The caller closes the stream. */
     public InputStream open(String id) {
         return lake.open("/api/documents/" + LakeClient.encoded(id) + "/original", Map.of())

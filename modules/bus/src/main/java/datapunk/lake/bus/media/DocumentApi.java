@@ -35,7 +35,20 @@ public final class DocumentApi {
     /** Changes the settings of text recognition; faults {@code media-tool-missing} and {@code language-unknown}. */
     public static final Call<SetOcr, DocumentStatus> SET_OCR = new Call<>("media.ocr.set", SHORT);
 
+    /**
+     * Starts to recognise all pages of a PDF or a screenshot, also while text recognition is off; faults
+     * {@code media-tool-missing} and {@code ocr-unsupported}.
+     */
+    public static final Call<FindDocument, DocumentDetails> RECOGNISE = new Call<>("media.document.recognise", SHORT);
+
     private DocumentApi() {}
+
+    /** Whether all pages of a document can be recognised, are being recognised at the user's request, or have been. */
+    public enum Recognition {
+        AVAILABLE,
+        RUNNING,
+        DONE
+    }
 
     /** Requests the status. Counting the pages for text recognition looks up every scan and screenshot. */
     public record ReadStatus(Owner owner, boolean countsPages) implements BusMessage {}
@@ -69,12 +82,14 @@ public final class DocumentApi {
      * @param texts the masked text of each page, or a single text if it has no pages
      * @param copies the first 100 other files and attachments with the same content
      * @param suggestedDate a date from its first lines, unless it has that date or the user has set one
+     * @param recognition empty if it has no pages that could be recognised
      */
     public record DocumentDetails(
             @JsonField(inline = true) DocumentSummary document,
             List<String> texts,
             List<DocumentSummary> copies,
-            Optional<LocalDate> suggestedDate)
+            Optional<LocalDate> suggestedDate,
+            Optional<Recognition> recognition)
             implements BusMessage {}
 
     /** Requests a page, from 1, in one of {@link MediaApi#SIZES}. An abandoned request is not rendered. */

@@ -60,11 +60,11 @@ public record DocumentSummary(
     /** The email or chat message that it is attached to. The title is the subject, or the name of the conversation. */
     public record Message(ItemId id, String title, String sender) {}
 
-    /** Whether it has text, or why not. */
+    /** Whether it has all of its text, or why not. */
     public enum TextState {
         READY(""),
         PENDING("Its text has not been extracted yet."),
-        NEEDS_OCR("It has no text layer. Text recognition (OCR) can read it."),
+        NEEDS_OCR("It has pages that are scanned or have unreadable fonts. Text recognition (OCR) can read them."),
         EMPTY("It contains no text."),
         ENCRYPTED("It is protected by a password."),
         DAMAGED("It is damaged or truncated."),
@@ -72,7 +72,8 @@ public record DocumentSummary(
         TIMEOUT("Reading it took too long."),
         UNSUPPORTED("Its format cannot be read."),
         SECRET("It holds passwords or keys, so its text is left out."),
-        NEEDS_POPPLER("Reading it needs poppler. Install poppler-utils on the server and restart the lake."),
+        NEEDS_POPPLER(
+                "Reading it needs poppler. Install poppler-utils and poppler-data on the server and restart the lake."),
         NEEDS_CATDOC("Reading it needs catdoc. Install it on the server and restart the lake."),
         UNAVAILABLE("Its file was moved or not kept, or has not been copied out of its archive yet.");
 

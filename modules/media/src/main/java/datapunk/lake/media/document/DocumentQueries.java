@@ -9,6 +9,7 @@ import datapunk.lake.bus.media.DocumentSummary.TimeSource;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.media.catalogue.Catalogue;
+import datapunk.lake.model.DividedWord;
 import datapunk.lake.model.Owner;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -74,14 +75,16 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                         document.id().item().item(),
                         DocumentRow.formatTime(document.id().item()),
                         document.id().number(),
-                        MAX_COPIES)
+                        MAX_COPIES,
+                        DocumentRow.MAX_SCANNED_PAGES)
                 .getFirst();
-        String text = row.getString("text");
+        String text = DividedWord.removeJoints(row.getString("text"));
         return new DocumentApi.DocumentDetails(
                 document,
                 text.isBlank() ? List.of() : List.of(text.split("\f", -1)),
                 describe(request.owner(), row.getJsonArray("copies")),
-                suggestDate(document, text));
+                suggestDate(document, text),
+                Optional.ofNullable(row.getString("recognition")).map(DocumentApi.Recognition::valueOf));
     }
 
     private static Optional<LocalDate> suggestDate(DocumentSummary document, String text) {
@@ -134,7 +137,7 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                 pages,
                 row.getBoolean("truncated"),
                 type == FileType.PDF && pages > 0 && tools.has("pdftoppm"),
-                row.getString("excerpt"));
+                DividedWord.removeJoints(row.getString("excerpt")));
     }
 
     private static Map<String, Long> readCounts(Row row, String column) {

@@ -114,7 +114,8 @@ record DocumentRow(
 
     /** Notes which pages need text recognition, after those that it has begun with. */
     private DocumentRow replace(@Nullable UUID hash, Extraction read, Scans begun) {
-        if (type != FileType.PDF || read.pages() == 0 || read.text() == null || read.state() == TextState.SECRET) {
+        boolean isRead = read.state() == TextState.READY || read.state() == TextState.EMPTY;
+        if (type != FileType.PDF || read.pages() == 0 || !isRead) {
             return new DocumentRow(id, type, bytes, limit, hash, read, Scans.NONE, Age.CURRENT);
         }
         List<String> pages = new ArrayList<>(read.splitPages());

@@ -24,6 +24,7 @@ public final class DocumentService {
     private final OcrSettings settings;
     private final NameDates names;
     private final TextBacklog texts;
+    private final OcrBacklog scans;
     private final AccountLanes textLanes;
     private final AccountLanes ocrLanes;
     private final Job extraction;
@@ -37,11 +38,12 @@ public final class DocumentService {
         settings = new OcrSettings(workspace, tools);
         names = new NameDates(workspace);
         texts = new TextBacklog(workspace, tools, copies);
+        scans = new OcrBacklog(workspace, tools, settings);
         ocrLanes = new AccountLanes(
                 "document-ocr",
                 OCR_ACCOUNTS_AT_ONCE,
                 workspace::accounts,
-                workspace.unlessFenced(new OcrBacklog(workspace, tools, settings)),
+                workspace.unlessFenced(scans),
                 System::nanoTime);
         recognition = new Job("document-ocr", database, ocrLanes, afterRun);
         textLanes = new AccountLanes(
@@ -62,6 +64,13 @@ public final class DocumentService {
         bus.answer(DocumentApi.READ, request -> FileWork.run(readers, () -> queries.read(request)));
         bus.answer(DocumentApi.OPEN, request -> FileWork.run(readers, () -> pages.open(request)));
         bus.answer(DocumentApi.PAGE, request -> FileWork.run(decoders, () -> pages.render(request)));
+        bus.answer(
+                DocumentApi.RECOGNISE,
+                request -> FileWork.run(readers, () -> {
+                    scans.request(request.owner(), queries.read(request));
+                    recognise(request.owner());
+                    return queries.read(request);
+                }));
         bus.answer(
                 DocumentApi.STATUS,
                 request -> FileWork.run(readers, () -> readStatus(request.owner(), request.countsPages())));

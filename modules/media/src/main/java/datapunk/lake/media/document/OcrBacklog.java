@@ -1,6 +1,8 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
@@ -43,8 +45,24 @@ final class OcrBacklog implements AccountLanes.Task {
         this.settings = settings;
     }
 
-    /** Lets a document that the user has just asked for follow the current one. */
-    void noteRequest() {
+    /** Notes that the user wants all pages of a document recognised. It then follows the current one. */
+    void request(Owner owner, DocumentApi.DocumentDetails details) throws IOException {
+        if (details.recognition().isEmpty()) {
+            throw Fault.user(
+                            "ocr-unsupported",
+                            ("Text recognition reads only screenshots and the pages of PDFs. "
+                                            + details.document().state().explain())
+                                    .strip())
+                    .exception();
+        }
+        settings.requireTesseract();
+        DocumentId id = details.document().id();
+        try (var files = new DocumentFiles(workspace, owner)) {
+            files.locate(id.item());
+        }
+        workspace
+                .catalogue()
+                .write("ocr_request", owner.shard(), id.item().item(), DocumentRow.formatTime(id.item()), id.number());
         requests.incrementAndGet();
     }
 
@@ -65,6 +83,9 @@ final class OcrBacklog implements AccountLanes.Task {
                 Optional<DocumentRow> row = known == requests.get() ? batch.load(one.id()) : Optional.empty();
                 if (row.isPresent() && languages.equals(settings.findActive(owner, one.isRequested()))) {
                     recognise(owner, row.get(), one.isRequested(), languages, batch);
+                }
+                if (one.isRequested()) {
+                    batch.flush();
                 }
             }
             batch.flush();

@@ -72,14 +72,20 @@ final class OcrSettings {
                 Optional.ofNullable(setting.pageMillis()).map(millis -> Math.ceilDiv(millis * left, 1000)));
     }
 
-    void change(DocumentApi.SetOcr request) throws IOException {
-        List<String> known = listInstalled();
-        if (request.enabled() && known.isEmpty()) {
+    void requireTesseract() throws IOException {
+        if (listInstalled().isEmpty()) {
             throw Fault.user(
                             MediaFaults.TOOL_MISSING,
                             "Text recognition needs Tesseract. Install tesseract-ocr on the server and restart the lake.")
                     .exception();
         }
+    }
+
+    void change(DocumentApi.SetOcr request) throws IOException {
+        if (request.enabled()) {
+            requireTesseract();
+        }
+        List<String> known = listInstalled();
         if (request.languages().size() > MAX_LANGUAGES || !known.containsAll(request.languages())) {
             throw Fault.user(
                             "language-unknown",

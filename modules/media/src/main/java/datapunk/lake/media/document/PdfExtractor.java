@@ -5,6 +5,7 @@ import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.media.image.Decoder;
 import datapunk.lake.media.image.Renderer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -25,6 +27,7 @@ record PdfExtractor(DocumentTools tools) {
     private static final String OPTIONS = "-layout -htmlmeta -enc UTF-8";
 
     private static final int BUFFER_CHARS = 1 << 15;
+    private static final int MAX_ERROR_BYTES = 4096;
     private static final Duration GROUP_TIME = Duration.ofSeconds(10);
     private static final String TEXT_START = "<body>\n<pre>\n";
     private static final String TEXT_END = "</pre>\n</body>\n</html>\n";
@@ -54,7 +57,7 @@ record PdfExtractor(DocumentTools tools) {
                     .runScript(
                             folder,
                             true,
-                            "ulimit -t 2; for f; do \"$0\" " + OPTIONS + " $f - >$f.txt 2>/dev/null; done",
+                            "ulimit -t 2; for f; do \"$0\" " + OPTIONS + " $f - >$f.txt 2>$f.err; done",
                             "pdftotext",
                             names);
         }
@@ -67,8 +70,11 @@ record PdfExtractor(DocumentTools tools) {
 
     /** Reads the file that was prepared under another name. */
     Extraction extractPrepared(Path folder, Path former, int limit) throws IOException {
-        Extraction read = readOutput(findOutput(former), new Decoder.Exit(true, false, ""), limit);
-        return examine(folder, read, limit);
+        try (InputStream in = Files.newInputStream(former.resolveSibling(former.getFileName() + ".err"))) {
+            String errors = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.ISO_8859_1);
+            var exit = new Decoder.Exit(true, false, errors.toLowerCase(Locale.ROOT));
+            return examine(folder, readOutput(findOutput(former), exit, limit), limit);
+        }
     }
 
     private static Path findOutput(Path file) {
@@ -90,7 +96,11 @@ record PdfExtractor(DocumentTools tools) {
                 pages.add(new String(buffer, 0, n));
             }
         }
-        return pages.finish(!exit.succeeded(), created).checkAgainst(exit);
+        Extraction read = pages.finish(!exit.succeeded(), created).checkAgainst(exit);
+        // Without poppler-data, the text of many Chinese, Japanese and Korean fonts is left out.
+        return exit.errors().contains("missing language pack")
+                ? read.withPages(TextState.NEEDS_POPPLER, read.splitPages(), false)
+                : read;
     }
 
     /** Looks for what the text leaves out: a form or other files behind a placeholder, and scans. */

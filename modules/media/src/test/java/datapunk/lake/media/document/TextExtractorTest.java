@@ -266,6 +266,8 @@ class TextExtractorTest {
         assertEquals(
                 TextState.UNSUPPORTED,
                 extract(FileType.WORD, zip("Index/Document.iwa", "")).state());
+        replacePoppler("echo \"Missing language pack for 'Adobe-GB1' mapping\" >&2", Duration.ofMinutes(1));
+        assertEquals(TextState.NEEDS_POPPLER, extract(FileType.PDF, "%PDF-1.4").state());
         replacePoppler("exec sleep 60", Duration.ofMillis(50));
         assertEquals(TextState.TIMEOUT, extract(FileType.PDF, "%PDF-1.4").state());
         tools = DocumentTools.in("");

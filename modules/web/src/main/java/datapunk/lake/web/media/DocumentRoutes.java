@@ -43,6 +43,8 @@ public final class DocumentRoutes {
         router.get("/api/documents/status").handler(this::sendStatus);
         router.put("/api/documents/ocr").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::setOcr);
         router.get("/api/documents/:id").handler(ctx -> reply(ctx, bus.ask(DocumentApi.READ, readDocument(ctx))));
+        router.post("/api/documents/:id/ocr")
+                .handler(ctx -> reply(ctx, bus.ask(DocumentApi.RECOGNISE, readDocument(ctx))));
         router.get("/api/documents/:id/original").handler(this::sendOriginal);
         router.get("/api/documents/:id/pages/:page").handler(this::sendPage);
     }

@@ -82,6 +82,7 @@ class AuditRulesTest {
             PUT /api/display-name
             PUT /api/search/settings
             PUT /api/documents/ocr
+            POST /api/documents/{id}/ocr
             """;
 
     private static Set<String> readWritingOperations() throws IOException {

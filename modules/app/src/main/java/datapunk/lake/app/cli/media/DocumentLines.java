@@ -47,18 +47,23 @@ final class DocumentLines {
     }
 
     static List<String> describeText(JsonObject document) {
-        if (document.containsKey("reason")) {
+        JsonArray texts = document.getJsonArray("texts");
+        boolean isRunning = "running".equals(document.getString("recognition"));
+        if (document.containsKey("reason") && texts.isEmpty() && !isRunning) {
             throw new LakeClientException("The document has no text. " + document.getString("reason"), false);
         }
         List<String> lines = new ArrayList<>();
-        JsonArray texts = document.getJsonArray("texts");
         for (int i = 0; i < texts.size(); i++) {
             if (texts.size() > 1) {
                 lines.add("[Page " + (i + 1) + "]");
             }
             texts.getString(i).replace("\t", "    ").lines().forEach(lines::add);
         }
-        if (document.getBoolean("truncated")) {
+        if (isRunning) {
+            lines.add("[Its pages are still being recognised.]");
+        } else if (document.containsKey("reason")) {
+            lines.add("[Some text is missing. " + document.getString("reason") + "]");
+        } else if (document.getBoolean("truncated")) {
             lines.add("[Some text is missing because the document is very long or damaged.]");
         }
         return lines;

@@ -139,6 +139,21 @@ public final class DocumentsCommand implements Callable<Integer> {
         return print(options, client -> client.setOcr(state.equals("on"), languages), DocumentLines::describeStatus);
     }
 
+    @Command(
+            name = "recognise",
+            aliases = "recognize",
+            description = "Read all pages of one PDF with text recognition, even if that is off.")
+    int recognise(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = ID) String id) {
+        return print(
+                options,
+                client -> client.recognise(id),
+                document -> List.of(
+                        "done".equals(document.getString("recognition"))
+                                ? "Its pages have been recognised."
+                                : "Its pages are being recognised in the background.",
+                        "To see the text, run: " + CommandName.with("documents text " + document.getString("id"))));
+    }
+
     private static String readSuggestedDate(DocumentClient client, String id) {
         String date = client.read(id).getString("suggestedDate");
         if (date == null) {
