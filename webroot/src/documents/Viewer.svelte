@@ -130,4 +130,16 @@
     padding: 2px 0;
     cursor: pointer;
   }
+
+  @media (max-width: 700px) {
+    .title {
+      flex-wrap: wrap;
+      justify-content: end;
+    }
+
+    h2 {
+      order: 1;
+      flex-basis: 100%;
+    }
+  }
 </style>

@@ -7,6 +7,7 @@ import com.rtfparserkit.rtf.Command;
 import com.rtfparserkit.rtf.CommandType;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.formats.archive.UnpackGuard;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,9 +77,12 @@ final class RichTextExtractor extends RtfListenerAdaptor {
         var parser = new LenientParser();
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {
             try {
-                parser.parse(new RtfStreamSource(new RichTextWithoutPictures(in)), extractor);
-            } catch (IOException | RuntimeException _) {
-                // The library reports damage with several unchecked exceptions, and still holds its last few events.
+                UnpackGuard.wrapFailures(() -> {
+                    parser.parse(new RtfStreamSource(new RichTextWithoutPictures(in)), extractor);
+                    return extractor;
+                });
+            } catch (IOException _) {
+                // The parser still holds its last few events.
                 extractor.flush(parser);
             }
         }
@@ -88,6 +92,7 @@ final class RichTextExtractor extends RtfListenerAdaptor {
                 : Extraction.withoutText(TextState.DAMAGED);
     }
 
+    /** Within deeply nested groups, those events could exceed the limit again. */
     private void flush(StandardRtfParser parser) {
         if (outer.size() <= MAX_DEPTH / 2) {
             parser.processDocumentEnd();
