@@ -115,7 +115,6 @@ final class DocumentEditsIT {
     }
 
     private List<String> search(String query) {
-        lake.settle();
         return read("/api/search?mode=words&parse=true&q=" + query, "results").stream()
                 .map(hit -> hit.getString("title") + " " + hit.getString("date"))
                 .sorted()
@@ -126,9 +125,9 @@ final class DocumentEditsIT {
         return new DocumentClient(lake.client).edit(findId(name), title, date).getFirst();
     }
 
-    private void editLetterAndBill() {
+    private String editLetterAndBill() {
         edit("letter.txt", "Landlord", "2022-12-31");
-        edit("bill.pdf", "Steinway", "2015-03-04");
+        return edit("bill.pdf", "Steinway", "2015-03-04");
     }
 
     private void change(String action, String id) {
@@ -140,29 +139,24 @@ final class DocumentEditsIT {
     }
 
     @Test
-    void aNameDatesADocumentAlsoInAnExistingLakeAndItsTextOnlySuggests() throws IOException {
+    void aNameDatesADocumentAndItsTextOnlySuggests() {
         assertEquals(IMPORTED, describe(""));
         assertEquals("2022-12-31", readSuggestion("letter.txt"));
         assertNull(readSuggestion("lease.pdf"), "it already has that date");
-
-        lake.database()
-                .execute("update document_text set named = default, name_due = default where shard_key = "
-                        + lake.readAccountId());
-        upload(Files.writeString(folder.resolve("wakes the extraction.eml"), MediaLake.mail("Plain", "No file")));
-        assertEquals(IMPORTED, describe(""));
         assertEquals(List.of(POLICY + " 2021-01-23"), search("insurance+in+2021"));
         assertEquals(List.of(), search("insurance+in+2024"));
     }
 
     @Test
     void listsAndSearchFollowAnEditUntilItIsUndone() {
-        editLetterAndBill();
+        String ofBill = editLetterAndBill();
         assertEquals(EDITED, describe(""));
         assertEquals(
                 JsonObject.of("2015", 1, "2019", 1, "2021", 1, "2022", 1),
                 http.json("/api/documents?zone=Pacific/Auckland").getJsonObject("years"));
         assertEquals(List.of("Steinway 2015-03-04 edit"), describe("year=2015"));
         assertNull(readSuggestion("letter.txt"));
+        lake.settle();
         for (String query : List.of("landlord", "letter.txt", "heating+in+2022&zone=Pacific/Auckland")) {
             assertEquals(List.of("Landlord 2022-12-31"), search(query), query);
         }
@@ -170,12 +164,13 @@ final class DocumentEditsIT {
         JsonObject hit = read("/api/search?mode=words&q=tuning", "results").getFirst();
         assertEquals("Steinway", hit.getJsonObject("document").getString("name"));
 
-        String removal = edit("letter.txt", "", "");
-        edit("bill.pdf", "", "");
+        edit("letter.txt", "", "");
+        new EditClient(lake.client).undoBatch(ofBill);
         assertEquals(IMPORTED, describe(""));
+        lake.settle();
+        assertEquals(List.of("letter.txt null"), search("heating"));
+        assertEquals(List.of("Your bill 2020-06-01"), search("tuning"));
         assertEquals(List.of(List.of(), List.of()), List.of(search("landlord"), search("steinway")));
-        new EditClient(lake.client).undoBatch(removal);
-        assertEquals(List.of("Landlord 2022-12-31"), search("landlord"));
     }
 
     @Test
@@ -202,15 +197,19 @@ final class DocumentEditsIT {
         editLetterAndBill();
         String letter = findId("letter.txt");
         String email = findId("bill.pdf").split("\\.", -1)[0];
+        // These are the values of an existing lake, whose names the next run reads.
+        lake.database()
+                .execute("update document_text set named = default, name_due = default where shard_key = "
+                        + lake.readAccountId());
         upload(Files.write(folder.resolve("copy.pdf"), BILL));
         assertEquals(List.of(EDITED, EDITED), List.of(describe(""), describe("source=file")));
         assertEquals(List.of("Steinway 2015-03-04", "Your bill 2020-06-01"), search("steinway"));
 
         change("hide", letter);
         change("restore", letter);
-        lake.settle();
         assertEquals(EDITED, describe(""));
         change("delete", email);
+        lake.settle();
         assertEquals(List.of("copy.pdf null"), search("tuning"));
         assertEquals(2, read("/api/corrections", "corrections").size());
         change("delete", letter);

@@ -13,6 +13,7 @@ import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A file that Outlook has packed into {@code winmail.dat}, from the import to its download. */
@@ -22,8 +23,9 @@ final class WinmailIT {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
             var http = new LakeHttp(lake);
             var media = new MediaLake(lake);
-            http.upload(new LakeHttp.Upload(Path.of(
-                    WinmailIT.class.getResource("attachment-in-winmail.eml").toURI())));
+            http.upload(new LakeHttp.Upload(
+                    Path.of(Objects.requireNonNull(WinmailIT.class.getResource("attachment-in-winmail.eml"))
+                            .toURI())));
             lake.settle();
 
             JsonObject hit = http.json("/api/search?mode=words&q=scaffolding")

@@ -45,7 +45,7 @@ final class CompressedRtf {
         while (in.hasRemaining()) {
             int control = in.get();
             for (int bit = 0; bit < Byte.SIZE && in.hasRemaining(); bit++) {
-                if ((control >> bit & 1) == 0) {
+                if (((control >> bit) & 1) == 0) {
                     write(in.get());
                 } else if (in.remaining() < 2 || !copy(in.getChar())) {
                     return;

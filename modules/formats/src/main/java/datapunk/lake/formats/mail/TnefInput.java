@@ -41,7 +41,7 @@ final class TnefInput {
         byte[] digits = readBytes(bytes, end);
         long number = 0;
         for (int i = bytes - 1; i >= 0; i--) {
-            number = number << 8 | (digits[i] & 0xff);
+            number = (number << 8) | (digits[i] & 0xff);
         }
         return number;
     }

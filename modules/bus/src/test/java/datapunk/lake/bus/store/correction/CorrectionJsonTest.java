@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,11 @@ class CorrectionJsonTest {
                 new Correction.FilePhotos("Coast", List.of("A".repeat(32)), false),
                 new Correction.NameAlbum("a".repeat(32), "Otters", true),
                 new Correction.DeleteAlbum("Coast"),
+                new Correction.NameDocument(
+                        new Correction.DocumentTarget("A".repeat(32) + ".2", Optional.of(new UUID(1, 2))), "Lease"),
+                new Correction.DateDocument(
+                        new Correction.DocumentTarget("A".repeat(32), Optional.empty()),
+                        Optional.of(LocalDate.of(2020, 1, 2))),
                 new Correction.LinkPerson("me", "whatsapp:Ida Brandt", false),
                 new ChoosePlays(List.of("Ada"), true),
                 new Correction.RetimePhoto("A".repeat(32), LocalDateTime.of(1955, 1, 2, 3, 4)),
