@@ -16,9 +16,16 @@ public final class DividedWord {
     /** Lists each divided word as two words, between its neighbours: "she is self employed since May". */
     public static List<String> listPassages(String text) {
         List<String> passages = new ArrayList<>();
-        for (int at = text.indexOf(JOINT); at >= 0; at = text.indexOf(JOINT, at + 1)) {
-            passages.add(text.substring(findGap(text, at, -1) + 1, findGap(text, at, 1))
-                    .replace(JOINT, " "));
+        int at = text.indexOf(JOINT);
+        while (at >= 0) {
+            int start = findGap(text, at, -1) + 1;
+            int end;
+            // Passages that would overlap are one, so that no text can multiply its size.
+            do {
+                end = findGap(text, at, 1);
+                at = text.indexOf(JOINT, at + 1);
+            } while (at >= 0 && at < end);
+            passages.add(text.substring(start, end).replace(JOINT, " "));
         }
         return passages;
     }

@@ -1,11 +1,15 @@
 package datapunk.lake.media.document;
 
 import datapunk.lake.model.DividedWord;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,14 +52,16 @@ final class DividedWords {
 
     private final String page;
     private final List<StringBuilder> lines;
-    private final List<List<Integer>> cells;
+    private final List<NavigableSet<Integer>> cells;
 
     private DividedWords(String page) {
         this.page = page;
         lines = splitLines(page);
         cells = lines.stream()
-                .map(line ->
-                        CELL.matcher(line).results().map(MatchResult::start).toList())
+                .<NavigableSet<Integer>>map(line -> CELL.matcher(line)
+                        .results()
+                        .map(MatchResult::start)
+                        .collect(Collectors.toCollection(TreeSet::new)))
                 .toList();
     }
 
@@ -106,46 +112,44 @@ final class DividedWords {
     /** Works from right to left, so that the positions of the other columns stay valid. */
     private void joinInLine(int number) {
         StringBuilder line = lines.get(number);
-        List<MatchResult> halves =
-                new ArrayList<>(FIRST_HALF.matcher(line.toString()).results().toList());
+        List<MatchResult> halves = FIRST_HALF.matcher(line.toString()).results().toList();
+        if (halves.isEmpty()) {
+            return;
+        }
+        NavigableSet<Integer> columns = findColumns(number);
+        // The first line of a paragraph may be indented.
+        NavigableSet<Integer> starts = cells.get(number).stream()
+                .filter(start -> start.equals(cells.get(number).first())
+                        || !columns.subSet(start - MAX_INDENT, start + 1).isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
         for (MatchResult half : halves.reversed()) {
             int end = half.end();
-            if (end + 1 >= line.length() || line.charAt(end + 1) == ' ' || isColumn(number, end + 1)) {
-                joinWithNextLine(number, half);
+            if (end + 1 >= line.length() || line.charAt(end + 1) == ' ' || columns.contains(end + 1)) {
+                joinWithNextLine(number, half, Objects.requireNonNullElse(starts.floor(half.start()), 0));
             }
         }
     }
 
-    private void joinWithNextLine(int number, MatchResult half) {
-        List<Integer> starts = cells.get(number);
-        int column = starts.reversed().stream()
-                .filter(start ->
-                        start <= half.start() && (start.equals(starts.getFirst()) || isAtColumn(number, start)))
-                .findFirst()
-                .orElse(0);
-        for (int next = number + 1; next < Math.min(lines.size(), number + 1 + MAX_LINES_DOWN); next++) {
-            for (int start : cells.get(next)) {
-                if (start >= column - MAX_INDENT && start < half.end()) {
-                    String rest = takeSecondHalf(page, half.group(1), lines.get(next), start);
-                    lines.get(number).replace(half.end() - 1, half.end(), rest);
-                    return;
-                }
-            }
-        }
-    }
-
-    /** The first line of a paragraph may be indented. */
-    private boolean isAtColumn(int number, int start) {
-        return IntStream.rangeClosed(start - MAX_INDENT, start).anyMatch(column -> isColumn(number, column));
-    }
-
-    private boolean isColumn(int number, int start) {
-        return cells
+    private NavigableSet<Integer> findColumns(int number) {
+        Map<Integer, Long> counts =
+                cells
                         .subList(Math.max(0, number - NEARBY_LINES), Math.min(cells.size(), number + NEARBY_LINES + 1))
                         .stream()
-                        .filter(starts -> starts.contains(start))
-                        .count()
-                >= MIN_LINES_OF_COLUMN;
+                        .flatMap(NavigableSet::stream)
+                        .collect(Collectors.groupingBy(start -> start, Collectors.counting()));
+        counts.values().removeIf(count -> count < MIN_LINES_OF_COLUMN);
+        return new TreeSet<>(counts.keySet());
+    }
+
+    private void joinWithNextLine(int number, MatchResult half, int column) {
+        for (int next = number + 1; next < Math.min(lines.size(), number + 1 + MAX_LINES_DOWN); next++) {
+            Integer start = cells.get(next).ceiling(column - MAX_INDENT);
+            if (start != null && start < half.end()) {
+                String rest = takeSecondHalf(page, half.group(1), lines.get(next), start);
+                lines.get(number).replace(half.end() - 1, half.end(), rest);
+                return;
+            }
+        }
     }
 
     /** Returns what takes the place of the hyphen. If that is the word at a position of a line, it is blanked there. */

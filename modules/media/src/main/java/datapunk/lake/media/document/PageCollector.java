@@ -97,6 +97,11 @@ final class PageCollector {
         return this;
     }
 
+    /** Whether it has reached its limit, and only counts further pages. */
+    boolean isFull() {
+        return truncated;
+    }
+
     /** Notes whether the source had more text than was added. */
     PageCollector cutIf(boolean isCut) {
         truncated |= isCut;

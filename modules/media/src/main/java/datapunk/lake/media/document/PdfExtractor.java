@@ -112,16 +112,14 @@ record PdfExtractor(DocumentTools tools) {
         }
         PdfBytes bytes = PdfBytes.read(folder.resolve(DocumentTools.INPUT));
         if (read.pages() == 1 && isPortfolio(bytes, pages.getFirst())) {
-            return new Extraction(TextState.UNSUPPORTED, null, 1, false, read.created());
+            return read.withPages(TextState.UNSUPPORTED, pages, false);
         }
         if (read.pages() == 1 && isDynamicForm(folder, bytes, pages.getFirst())) {
             var form = new PageCollector(limit);
             XfaForm.add(bytes.latin1(), form);
             // It has no pages, so that the viewer shows this text instead of the placeholder.
             Extraction entries = form.finish(FileType.TEXT, read.created());
-            return entries.state() == TextState.EMPTY
-                    ? new Extraction(TextState.UNSUPPORTED, null, 1, false, read.created())
-                    : entries;
+            return entries.state() == TextState.EMPTY ? read.withPages(TextState.UNSUPPORTED, pages, false) : entries;
         }
         if (read.state() == TextState.EMPTY || bytes.size() < MIN_SCAN_BYTES) {
             return read;

@@ -40,7 +40,7 @@ final class PdfPages {
     }
 
     private void endPage() {
-        String text = page.toString();
+        String text = collector.isFull() ? "" : page.toString();
         page.setLength(0);
         if (GarbledText.isGarbled(text)) {
             garbled.put(number, Extraction.Scan.CERTAIN);

@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.DividedWord;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
@@ -146,7 +147,11 @@ public final class Documents {
         tokens.add(isChat ? "" : texts.title(), Role.TITLE);
         int title = tokens.size();
         tokens.add(texts.body(), Role.OTHER);
-        item.files().forEach(file -> tokens.add(file.text(), Role.OTHER));
+        for (FeedItem.FileText file : item.files()) {
+            tokens.add(file.text(), Role.OTHER);
+            // The halves of a divided word may be words of their own.
+            DividedWord.listPassages(file.text()).forEach(passage -> tokens.add(passage, Role.OTHER));
+        }
         Language language = language(title, tokens.size());
         language = language == Language.UNKNOWN ? language(0, title) : language;
         tokens.add(item.labels(), Role.OTHER);

@@ -1,6 +1,5 @@
 package datapunk.lake.search.index;
 
-import datapunk.lake.model.DividedWord;
 import datapunk.lake.search.text.Token;
 import datapunk.lake.search.text.Tokens;
 import java.util.ArrayList;
@@ -50,13 +49,7 @@ final class TokenBuffer {
         return size;
     }
 
-    /** The halves of a divided word may be words of their own, so its surroundings are added again with both. */
     void add(String text, Role role) {
-        addTokens(text, role);
-        DividedWord.listPassages(text).forEach(passage -> addTokens(passage, role));
-    }
-
-    private void addTokens(String text, Role role) {
         int first = size;
         int ofRole = role == Role.TITLE ? TITLE : role == Role.PERSON ? PERSON : 0;
         Tokens.forEach(text, (term, _, type) -> {
