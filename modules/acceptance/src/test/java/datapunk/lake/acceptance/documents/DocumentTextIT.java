@@ -253,6 +253,7 @@ final class DocumentTextIT {
     """.formatted(HexFormat.of().formatHex(Files.readAllBytes(screenshot)));
         load(writeMailbox(scan.getBytes(UTF_8)), screenshot);
         assertEquals("Stamped", readStoredText());
+        assertEquals(List.of("needs-ocr"), pick(list(""), "state"));
         assertEquals(2, readProgress().getLong("pagesLeft"));
         assertEquals(
                 0,

@@ -35,10 +35,14 @@ record PdfExtractor(DocumentTools tools) {
     /** No header, stamp or request for another viewer is longer. */
     private static final int MAX_ADDED_CHARS = 3000;
 
-    /** A picture within the content of a page gives no hint in the bytes, so pages with so little text are examined too. */
+    /** Nearly a page of A5 at 72 dots per inch, and a receipt at that resolution. */
+    private static final long MIN_SCAN_PIXELS = 240_000;
+
+    private static final long MIN_SMALL_SCAN_PIXELS = 60_000;
+
+    /** A small picture is usually a logo, and long content a drawing. They count only on a page with so little text. */
     private static final int FEW_CHARS = 250;
 
-    private static final int MIN_SCAN_BYTES = 4096;
     private static final Pattern OTHER_VIEWER = Pattern.compile("(?i)adobe|acrobat|reader|viewer");
     private static final Pattern PORTFOLIO = Pattern.compile("(?i)pdf[- ](portfolio|package|paket)");
 
@@ -121,10 +125,14 @@ record PdfExtractor(DocumentTools tools) {
             Extraction entries = form.finish(FileType.TEXT, read.created());
             return entries.state() == TextState.EMPTY ? read.withPages(TextState.UNSUPPORTED, pages, false) : entries;
         }
-        if (read.state() == TextState.EMPTY || bytes.size() < MIN_SCAN_BYTES) {
+        if (read.state() == TextState.EMPTY) {
             return read;
         }
-        int maxChars = bytes.mayHaveScan() ? MAX_ADDED_CHARS : FEW_CHARS;
+        long pixels = bytes.countPixels();
+        if (pixels < MIN_SMALL_SCAN_PIXELS && !bytes.mayHaveInlineScan()) {
+            return read;
+        }
+        int maxChars = pixels < MIN_SCAN_PIXELS ? FEW_CHARS : MAX_ADDED_CHARS;
         SortedMap<Integer, Long> letters = new TreeMap<>();
         for (int i = 0; i < pages.size(); i++) {
             if (pages.get(i).length() <= maxChars) {

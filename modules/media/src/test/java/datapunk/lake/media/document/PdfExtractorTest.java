@@ -37,7 +37,7 @@ class PdfExtractorTest {
 
     /** Object 4 is a further stream, and all pages can draw the picture I. */
     private Extraction extract(String catalogue, String further, String... pages) throws IOException {
-        var file = new StringBuilder("%PDF-1.6\n%" + "x".repeat(5000) + "\n");
+        var file = new StringBuilder("%PDF-1.6\n");
         var kids = new StringBuilder();
         for (int i = 10; i < 10 + pages.length; i++) {
             kids.append(i).append(" 0 R ");
