@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class UnmarkedUtf16 {
     private static final int EXAMINED_BYTES = 4096;
+    private static final Pattern ASCII_WORDS = Pattern.compile("[a-zA-Z]{3}[ ,;\\t][a-zA-Z]{3}");
 
     private UnmarkedUtf16() {}
 
@@ -26,9 +28,18 @@ public final class UnmarkedUtf16 {
             return Optional.empty();
         }
         byte[] bytes = start.getBytes(StandardCharsets.ISO_8859_1);
+        if (hasSingleBytes(new String(bytes, StandardCharsets.UTF_8))) {
+            return Optional.empty();
+        }
         return Stream.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
                 .filter(charset -> countAscii(new String(bytes, charset)) > 0)
                 .max(Comparator.comparingLong(charset -> countAscii(new String(bytes, charset))));
+    }
+
+    /** Almost any pair of bytes is a Chinese or Korean character, so other text with a stray zero must be ruled out. */
+    private static boolean hasSingleBytes(String utf8) {
+        boolean isValid = utf8.lastIndexOf('\ufffd', utf8.length() - 2) < 0;
+        return ASCII_WORDS.matcher(utf8).find() || (isValid && utf8.chars().anyMatch(c -> c > 127 && c != '\ufffd'));
     }
 
     /** Returns 0 if the text has a character that is not printable. The last may be cut, or a terminating zero. */

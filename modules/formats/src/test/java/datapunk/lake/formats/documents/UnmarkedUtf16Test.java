@@ -1,7 +1,9 @@
 package datapunk.lake.formats.documents;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.formats.ContentHead;
@@ -27,6 +29,16 @@ class UnmarkedUtf16Test {
             }
             assertEquals(
                     new DocumentText("text/csv", "", true), read("site,password\nshop,hunter\n".getBytes(charset)));
+        }
+    }
+
+    @Test
+    void textWithAStrayZeroIsNotTakenForIt() {
+        for (String text : List.of("Grüße aus Bonn", "Grüße aus Bonn.", "Привет, мир", "Привет, мир!")) {
+            for (Charset charset : List.of(UTF_8, ISO_8859_1)) {
+                byte[] bytes = (text + "\0\n" + text).getBytes(text.startsWith("G") ? charset : UTF_8);
+                assertEquals(Optional.empty(), UnmarkedUtf16.detect(new ContentHead(bytes)), text);
+            }
         }
     }
 

@@ -19,6 +19,7 @@ final class PageCollector {
     private int breaks;
     private int spaces;
     private int lines;
+    private boolean isAfterReturn;
     private boolean truncated;
     private boolean lacksSecrets;
 
@@ -50,10 +51,13 @@ final class PageCollector {
     }
 
     private void add(char c) {
+        boolean wasReturn = isAfterReturn;
+        isAfterReturn = c == '\r';
         switch (c) {
-            case '\n' -> lines++;
+            case '\r' -> lines++;
+            case '\n' -> lines += wasReturn ? 0 : 1;
             case '\t' -> spaces += 2;
-            case '\r', '\u00ad', '\ufeff' -> {}
+            case '\u00ad', '\ufeff' -> {}
             case '\f' -> {
                 breaks++;
                 append("", c);

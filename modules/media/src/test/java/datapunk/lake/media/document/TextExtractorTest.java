@@ -251,6 +251,13 @@ class TextExtractorTest {
     }
 
     @Test
+    void everyKindOfLineEndPartsTwoWords() throws IOException {
+        assertEquals(
+                "one\ntwo\nthree\nfour",
+                extract(FileType.TEXT, "one\rtwo\r\nthree\nfour").text());
+    }
+
+    @Test
     void eachFailureHasItsReason() throws IOException {
         assertEquals(
                 TextState.DAMAGED,
