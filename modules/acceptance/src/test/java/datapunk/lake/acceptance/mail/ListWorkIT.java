@@ -155,9 +155,9 @@ class ListWorkIT {
         lake.database().execute("""
                 set local synchronous_commit = on;
                 insert into stream (shard_key, id, feed, kind) values (%1$s, 1, 'document', 'document');
-                insert into document_text (shard_key, item, t, number, stream, type, bytes, state, content)
+                insert into document_text (shard_key, item, t, number, stream, type, bytes, state, content, extraction)
                 select %1$s, md5(n::text)::uuid, '-infinity', 0, 1, case when n > 940 then 'PDF' else 'TEXT' end, n, 'READY',
-                       md5(mod(n, 980)::text)::uuid
+                       md5(mod(n, 980)::text)::uuid, 'CURRENT'
                 from generate_series(1, 1000) n order by 2;
                 insert into item (shard_key, stream, t, id, payload, stated)
                 select shard_key, stream, t, item, item, 0 from document_text where bytes between 6 and 990 and bytes <> 500;
