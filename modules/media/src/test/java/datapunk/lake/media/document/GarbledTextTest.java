@@ -53,7 +53,7 @@ class GarbledTextTest {
                 "Szanowna Pani, potwierdzamy, że zamówienie zostało dzisiaj wysłane z naszego magazynu w Szczecinie. ",
                 "Chúng tôi xác nhận rằng đơn đặt hàng của bà đã được gửi đi từ kho hôm nay. ",
                 "ご注文のPDFファイルと椅子は本日倉庫から発送されました。",
-                "03.04.2021 SEPA Lastschrift DE89370400440532013000 COBADEFFXXX Ref. QX7KZW -12,50 EUR\n",
+                "03.04.2021 SEPA Lastschrift DE89370400440532013000 COBADEFF370 Ref. QX7KZW -12,50 EUR\n",
                 "Contents . . . . . . . . ........ ______ 12\n\uf0b7 Item\n",
                 "v(x) = vL(x) + vH(x) · xD−W mod P(x)\n")) {
             assertFalse(GarbledText.isGarbled(text) || GarbledText.isGarbled(text.repeat(40)), text);
