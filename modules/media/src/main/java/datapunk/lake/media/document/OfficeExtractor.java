@@ -77,7 +77,8 @@ final class OfficeExtractor {
         add(parts.list("word/(document|header|footer|footnotes|endnotes)\\d*\\.xml"), Dialect.MICROSOFT);
         add(parts.list("word/(comments|diagrams/data|charts/chart)\\d*\\.xml"), Dialect.MICROSOFT);
         List<String> slides = parts.listPages("ppt/presentation.xml", "sldId");
-        for (String slide : slides.isEmpty() ? parts.list("ppt/slides/slide\\d+\\.xml") : slides) {
+        boolean isListed = !slides.isEmpty() && slides.stream().allMatch(parts::has);
+        for (String slide : isListed ? slides : parts.list("ppt/slides/slide\\d+\\.xml")) {
             add(List.of(slide), Dialect.MICROSOFT);
             add(parts.listInserted(slide), Dialect.MICROSOFT);
             pages.add("\f");

@@ -229,6 +229,15 @@ class TextExtractorTest {
     }
 
     @Test
+    void slidesAreFoundByTheirNamesIfTheirListIsWrong() throws IOException {
+        String file = zip(
+                "ppt/presentation.xml", "<p:sldId r:id='a'/>",
+                "ppt/_rels/presentation.xml.rels", "<Relationship Id='a' Target='Slides/Slide1.xml'/>",
+                "ppt/slides/slide1.xml", "<a:t>only</a:t>");
+        assertEquals(List.of("only"), extract(FileType.PRESENTATION, file).splitPages());
+    }
+
+    @Test
     void xmlIsReadWithAnyPrefixAndUpToItsDamage() throws IOException {
         String paragraph = "<x:p><x:t a='>'><![CDATA[a < b]]> &#252;</x:t><!-- <x:t>no</x:t> --></x:p>";
         assertEquals(
