@@ -323,6 +323,23 @@ final class DocumentTextIT {
         }
     }
 
+    @Test
+    void aRetryKeepsThePartialTextOfAFileThatIsGone() throws Exception {
+        Path file = write("partial.pdf", INVOICE);
+        load(file);
+        Files.delete(file);
+        lake.database().execute("update document_text set state = 'NEEDS_POPPLER'");
+        http.post("/api/media/scan", JsonObject.of());
+        Await.until(
+                "it has been tried",
+                () -> !lake.database()
+                        .queryText(
+                                "select (state <> 'NEEDS_POPPLER' or extraction = 'POSTPONED')::text from document_text")
+                        .equals("false"));
+        lake.settle();
+        assertEquals(List.of("partial.pdf"), pick(search("tuning"), "title"));
+    }
+
     private static JsonObject read(String name) {
         List<JsonObject> all = list("");
         return http.json(

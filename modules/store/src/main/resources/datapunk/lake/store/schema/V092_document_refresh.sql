@@ -6,8 +6,7 @@ alter table document_text
 
 -- Whether a text is to be extracted again. It stays searchable until then.
 create function document_outdated(extraction text, type text, state text) returns boolean language sql immutable as $$
-    select $1 = 'OUTDATED' and $2 <> 'SCREENSHOT'
-       and $3 in ('READY', 'NEEDS_OCR', 'EMPTY', 'DAMAGED', 'UNSUPPORTED', 'NEEDS_CATDOC')
+    select $1 = 'OUTDATED' and $2 <> 'SCREENSHOT' and $3 not in ('PENDING', 'SECRET', 'ENCRYPTED')
 $$;
 
 create index document_text_outdated on document_text (shard_key, t, item) where document_outdated(extraction, type, state);
