@@ -1,5 +1,6 @@
 package datapunk.lake.model;
 
+import datapunk.lake.model.hash.AttributeId;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -13,8 +14,7 @@ public record FormerConversation(UUID id) {
     /** The attribute that holds {@link #text}. */
     public static final String ATTRIBUTE = "former conversation";
 
-    private static final Pattern JSON =
-            Pattern.compile("\"" + ATTRIBUTE + "\":\"x(\\p{XDigit}{16})(\\p{XDigit}{16})\"");
+    private static final Pattern JSON = Pattern.compile("\"" + ATTRIBUTE + "\":\"" + AttributeId.GROUP + "\"");
 
     /** The former conversation that these attributes name, if any. */
     public static Optional<FormerConversation> find(String attributes) {
@@ -22,14 +22,11 @@ public record FormerConversation(UUID id) {
             return Optional.empty();
         }
         Matcher found = JSON.matcher(attributes);
-        return found.find()
-                ? Optional.of(new FormerConversation(new UUID(
-                        Long.parseUnsignedLong(found.group(1), 16), Long.parseUnsignedLong(found.group(2), 16))))
-                : Optional.empty();
+        return found.find() ? Optional.of(new FormerConversation(AttributeId.parse(found.group(1)))) : Optional.empty();
     }
 
-    /** The value of the attribute. It starts with a letter, so that it is never masked as a card number. */
+    /** The value of the attribute. */
     public String text() {
-        return "x" + id.toString().replace("-", "");
+        return AttributeId.format(id);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.model;
 
+import datapunk.lake.model.hash.AttributeId;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -15,7 +16,7 @@ public record FormerItem(UUID id, OptionalLong time) {
     public static final String ATTRIBUTE = "former item";
 
     private static final Pattern JSON =
-            Pattern.compile("\"" + ATTRIBUTE + "\":\\[\"x(\\p{XDigit}{16})(\\p{XDigit}{16})\"(?:,(-?\\d{1,18}))?]");
+            Pattern.compile("\"" + ATTRIBUTE + "\":\\[\"" + AttributeId.GROUP + "\"(?:,(-?\\d{1,18}))?]");
 
     /** The former item that these attributes name, if any. */
     public static Optional<FormerItem> find(String attributes) {
@@ -27,12 +28,12 @@ public record FormerItem(UUID id, OptionalLong time) {
             return Optional.empty();
         }
         return Optional.of(new FormerItem(
-                new UUID(Long.parseUnsignedLong(found.group(1), 16), Long.parseUnsignedLong(found.group(2), 16)),
-                found.group(3) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(found.group(3)))));
+                AttributeId.parse(found.group(1)),
+                found.group(2) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(found.group(2)))));
     }
 
-    /** The value of the attribute. The ID starts with a letter, so that it is never masked as a card number. */
+    /** The value of the attribute. */
     public String json() {
-        return "[\"x" + id.toString().replace("-", "") + "\"" + (time.isPresent() ? "," + time.getAsLong() : "") + "]";
+        return "[\"" + AttributeId.format(id) + "\"" + (time.isPresent() ? "," + time.getAsLong() : "") + "]";
     }
 }

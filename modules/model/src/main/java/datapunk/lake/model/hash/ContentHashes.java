@@ -1,7 +1,6 @@
 package datapunk.lake.model.hash;
 
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,7 +20,6 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
 
     private static final String QUOTED_ATTRIBUTE = '"' + ATTRIBUTE + "\":";
     private static final int MAX_HASHES = 3;
-    private static final int DIGITS_OF_LONG = 16;
 
     /** Returns the hashes in an item's attributes. Damaged files and the items of older readers have none. */
     public static Optional<ContentHashes> find(String attributes) {
@@ -35,10 +33,10 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
         String[] parts = attributes.substring(start, end).split("\"", -1);
         List<UUID> hashes = new ArrayList<>();
         for (int quoted = 1; quoted < parts.length; quoted += 2) {
-            if (!isHash(parts[quoted])) {
+            if (!AttributeId.isValid(parts[quoted])) {
                 return Optional.empty();
             }
-            hashes.add(parseHash(parts[quoted]));
+            hashes.add(AttributeId.parse(parts[quoted]));
         }
         if (hashes.size() < 2 || hashes.size() > MAX_HASHES || !parts[0].strip().equals("[")) {
             return Optional.empty();
@@ -46,22 +44,7 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
         return Optional.of(new ContentHashes(hashes.getFirst(), List.copyOf(hashes.subList(1, hashes.size()))));
     }
 
-    private static boolean isHash(String text) {
-        boolean isValid = text.length() == 1 + 2 * DIGITS_OF_LONG && text.charAt(0) == 'x';
-        for (int i = 1; isValid && i < text.length(); i++) {
-            isValid = HexFormat.isHexDigit(text.charAt(i));
-        }
-        return isValid;
-    }
-
-    private static UUID parseHash(String text) {
-        int middle = 1 + DIGITS_OF_LONG;
-        return new UUID(
-                HexFormat.fromHexDigitsToLong(text, 1, middle),
-                HexFormat.fromHexDigitsToLong(text, middle, text.length()));
-    }
-
-    /** Returns an array of the family and the checksums. Each starts with a letter, so that none is masked as a card number. */
+    /** Returns an array of the family and the checksums. */
     public String toJson() {
         var json = new StringBuilder("[").append(quote(family));
         checksums.forEach(checksum -> json.append(',').append(quote(checksum)));
@@ -69,6 +52,6 @@ public record ContentHashes(UUID family, List<UUID> checksums) {
     }
 
     private static String quote(UUID hash) {
-        return "\"x" + hash.toString().replace("-", "") + '"';
+        return '"' + AttributeId.format(hash) + '"';
     }
 }
