@@ -51,6 +51,7 @@ public final class Search {
 
     private final SearchRequest request;
     private final Matcher matcher;
+    private final Places places;
     private final ParsedQuery parsed;
     private final WordQuery words;
     private final Optional<ResultId.Found> original;
@@ -62,7 +63,7 @@ public final class Search {
     public Search(SearchRequest request, IndexSnapshot snapshot, RosterCache rosters) throws IOException {
         this.request = request;
         var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
-        var places = new Places(visible);
+        places = new Places(visible);
         var persons = new PersonFilter(
                 new CallerRecords(visible), rosters, request.filters().linked());
         original = request.like().isEmpty()
@@ -71,7 +72,7 @@ public final class Search {
         if (original.isPresent()) {
             parsed = ParsedQuery.withoutFilters(firstWords(original.get()));
         } else if (request.parse()) {
-            parsed = parse(visible, places, persons);
+            parsed = parse(visible, persons);
         } else {
             parsed = ParsedQuery.withoutFilters(request.text());
         }
@@ -89,7 +90,7 @@ public final class Search {
     }
 
     /** A name is a filter only if the chosen kinds have it, and those are known after a first pass. */
-    private ParsedQuery parse(Matcher visible, Places places, PersonFilter persons) {
+    private ParsedQuery parse(Matcher visible, PersonFilter persons) {
         ZonedDateTime now = ZonedDateTime.now(request.zone());
         ParsedQuery first =
                 FilterParser.parse(request.text(), new KnownNames(visible, places, persons, showsPlaces()), now);
@@ -103,6 +104,11 @@ public final class Search {
     /** The photos that pass the filters of this search, for Immich to rank. */
     public PhotoCandidates selectPhotos() {
         return new PhotoCandidates(request, matcher, words.constraints(), parsed.meaning());
+    }
+
+    /** The texts that pass the filters of this search, for quoting from. */
+    public TextCandidates selectTexts() {
+        return new TextCandidates(request, parsed, words, matcher, places);
     }
 
     /** The whole record of a result. */
@@ -147,7 +153,7 @@ public final class Search {
         Plan plan = plan(vectors, embedder);
         Sort sort = request.page().sort();
         Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
-        var ranking = new Ranking(matcher, plan.query(), wordMatch, plan.fusion(), sort);
+        var ranking = new Ranking(matcher, plan.query(), wordMatch, applyPreferences(plan), sort);
         List<SearchHit> hits = new ArrayList<>();
         Candidate last = fill(hits, ranking, scope);
         // An index that is behind could suggest a word that was just deleted.
@@ -212,6 +218,14 @@ public final class Search {
                 nearest.get().neighbours().stream().limit(limit).toList();
         return new Plan(
                 mode, query, Fusion.mergeByRank(best, similar, nearest.get().isWaiting()), Optional.empty());
+    }
+
+    private Fusion applyPreferences(Plan plan) throws IOException {
+        if (parsed.preferences().isEmpty()) {
+            return plan.fusion();
+        }
+        RecordFilter preferred = matcher.filter().and(request, parsed.require(parsed.preferences()), places);
+        return Preferences.promote(plan.fusion(), plan.query(), matcher, new Matcher(matcher.snapshot(), preferred));
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */

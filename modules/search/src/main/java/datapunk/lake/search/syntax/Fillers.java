@@ -1,6 +1,7 @@
 package datapunk.lake.search.syntax;
 
 import datapunk.lake.search.text.Language;
+import datapunk.lake.search.text.Tokens;
 import java.util.List;
 import java.util.Set;
 
@@ -17,17 +18,40 @@ final class Fillers {
             "time", "first", "ever", "often", "go", "went", "stay", "mal", "letzten", "erste", "ersten", "letzte",
             "oft", "jemals", "besuch", "besucht");
 
+    private static final Set<String> VAGUE = Set.of(
+            "happen",
+            "happened",
+            "get",
+            "got",
+            "see",
+            "saw",
+            "passiert",
+            "passierte",
+            "geschah",
+            "los",
+            "gemacht",
+            "gesehen");
+
     private Fillers() {}
+
+    /** Whether the rest of a question says what it is about, unlike "what did I do" or "what happened". */
+    static boolean hasTopic(List<Part> parts) {
+        return parts.stream()
+                .flatMap(part -> Tokens.sequence(part.value()).stream())
+                .anyMatch(word -> word.length() > 1 && !isFiller(word) && !VAGUE.contains(word));
+    }
 
     /** Whether some parts only ask about visits, as in "when was I last". */
     static boolean isQuestion(List<Part> parts) {
         List<String> words = parts.stream().map(Part::word).toList();
-        return words.stream().anyMatch(ASKING::contains)
-                && words.stream()
-                        .allMatch(word -> ASKING.contains(word)
-                                || OF_VISITS.contains(word)
-                                || Language.EN.isStopWord(word)
-                                || Language.DE.isStopWord(word));
+        return words.stream().anyMatch(ASKING::contains) && words.stream().allMatch(Fillers::isFiller);
+    }
+
+    private static boolean isFiller(String word) {
+        return ASKING.contains(word)
+                || OF_VISITS.contains(word)
+                || Language.EN.isStopWord(word)
+                || Language.DE.isStopWord(word);
     }
 
     /** The parts without the prepositions that follow a kind, as in "emails from Mum about Christmas". */

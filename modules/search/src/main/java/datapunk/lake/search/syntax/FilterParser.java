@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /**
  * Recognises filters in a query: operators such as {@code in:Tokyo}, and in short queries also plain English and
  * German, such as "emails from Maren in Japan 2019". A name only counts if the user's data has it.
+ *
+ * <p>A question about a topic, such as "what did the hotel in Porto cost", is filtered only by its operators, because
+ * the invoice may have arrived elsewhere and earlier. Its place and dates become preferences.
  */
 public final class FilterParser {
     private static final int MAX_NAME_WORDS = 4;
@@ -87,6 +90,7 @@ public final class FilterParser {
     private final Names names;
     private final Dates dates;
     private final List<ParsedFilter> filters = new ArrayList<>();
+    private final boolean isQuestion;
     private boolean hasPeriod;
     private boolean startsWithKind;
     private boolean asksForListening;
@@ -109,8 +113,9 @@ public final class FilterParser {
         boolean hasKind(String code);
     }
 
-    private FilterParser(List<Part> parts, Names names, ZonedDateTime now) {
+    private FilterParser(List<Part> parts, boolean isQuestion, Names names, ZonedDateTime now) {
         this.parts = parts;
+        this.isQuestion = isQuestion;
         this.words = parts.stream().map(Part::word).toList();
         this.names = names;
         this.dates = new Dates(now.toLocalDate(), now.getZone());
@@ -118,7 +123,7 @@ public final class FilterParser {
 
     /** Splits a query; fault {@code search-invalid} if an operator has a value that it cannot take. */
     public static ParsedQuery parse(String query, Names names, ZonedDateTime now) {
-        var parser = new FilterParser(Part.split(query, true), names, now);
+        var parser = new FilterParser(Part.split(query, true), QuestionForm.isQuestion(query), names, now);
         List<Part> rest = new ArrayList<>();
         for (int at = 0; at < parser.parts.size(); ) {
             int next = parser.filter(at);
@@ -132,7 +137,33 @@ public final class FilterParser {
                 .map(part -> query.substring(part.start(), part.end()))
                 .toList();
         List<Part> text = parser.dropPlaceOfPhotos(parser.dropFillers(rest));
-        return new ParsedQuery(query, text, parser.filters, unknown);
+        boolean namesKind =
+                parser.filters.stream().anyMatch(filter -> filter.type().equals(KIND) && !parser.isOperator(filter));
+        return parser.isQuestion && (parser.parts.size() > Part.MAX_TYPED || (!namesKind && Fillers.hasTopic(text)))
+                ? parser.keepOnlyOperators(query, unknown)
+                : new ParsedQuery(query, text, parser.filters, unknown, List.of());
+    }
+
+    private ParsedQuery keepOnlyOperators(String query, List<String> unknown) {
+        List<Part> text = parts.stream().filter(part -> !part.isFilter()).toList();
+        Stream<ParsedFilter> dates =
+                filters.stream().filter(filter -> filter.type().equals(TIME));
+        Stream<ParsedFilter> place =
+                filters.stream().filter(filter -> filter.type().equals(PLACE)).limit(1);
+        return new ParsedQuery(
+                query,
+                text,
+                filters.stream().filter(this::isOperator).toList(),
+                unknown,
+                Stream.concat(dates.limit(2), place)
+                        .filter(filter -> !isOperator(filter))
+                        .toList());
+    }
+
+    private boolean isOperator(ParsedFilter filter) {
+        return parts.stream()
+                .anyMatch(
+                        part -> part.isFilter() && part.start() == filter.span().start());
     }
 
     /** "When was I last in Tokyo" has no text, and asks for places and trips unless it names a kind. */
@@ -175,10 +206,10 @@ public final class FilterParser {
     /** Reads a filter at a part. Like the other steps, returns the part after it, or the same if there is none. */
     private int filter(int at) {
         Part part = parts.get(at);
-        if (!part.operator().isEmpty() && !part.operator().equals(Part.EXCLUDE)) {
+        if (part.isFilter()) {
             return operator(at, part);
         }
-        if (parts.size() > Part.MAX_TYPED) {
+        if (parts.size() > Part.MAX_TYPED && !isQuestion) {
             return at;
         }
         if (asksForListening && ListeningPhrase.PARTICIPLES.contains(word(at))) {

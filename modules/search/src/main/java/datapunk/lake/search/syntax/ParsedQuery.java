@@ -3,6 +3,7 @@ package datapunk.lake.search.syntax;
 import datapunk.lake.bus.search.SearchResults.ParsedFilter;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A query, split into filters and the rest.
@@ -10,8 +11,14 @@ import java.util.stream.Collectors;
  * @param query as it was typed
  * @param parts what is searched as text
  * @param unknownOperators the parts that look like an operator but are none, as typed
+ * @param preferences the place and dates of a question, which rank its results and stay in its text
  */
-public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> filters, List<String> unknownOperators) {
+public record ParsedQuery(
+        String query,
+        List<Part> parts,
+        List<ParsedFilter> filters,
+        List<String> unknownOperators,
+        List<ParsedFilter> preferences) {
     /** The type of a filter whose value is two dates. */
     public static final String TIME = "time";
 
@@ -44,7 +51,13 @@ public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> fil
 
     /** A query that is all text. */
     public static ParsedQuery withoutFilters(String query) {
-        return new ParsedQuery(query, Part.split(query, false), List.of(), List.of());
+        return new ParsedQuery(query, Part.split(query, false), List.of(), List.of(), List.of());
+    }
+
+    /** This query with more filters. */
+    public ParsedQuery require(List<ParsedFilter> more) {
+        List<ParsedFilter> all = Stream.concat(filters.stream(), more.stream()).toList();
+        return new ParsedQuery(query, parts, all, unknownOperators, List.of());
     }
 
     /** The query without its filters. */

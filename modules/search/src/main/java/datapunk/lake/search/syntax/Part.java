@@ -64,6 +64,10 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
         return operator.isEmpty() && !isQuoted;
     }
 
+    boolean isFilter() {
+        return !operator.isEmpty() && !operator.equals(EXCLUDE);
+    }
+
     /** Whether it looks like an operator, but is text. */
     boolean isUnknownOperator() {
         return (operator.isEmpty() || operator.equals(EXCLUDE))

@@ -104,7 +104,10 @@ class FilterParserTest {
             who did I listen to most in 2019 | ''    | kind=listening time=2019-01-01/2019-12-31
             when did I last listen to The Who | The Who | kind=listening
             Was habe ich in Japan gehört?  | ''      | kind=listening place=Japan
-            was habe ich in Japan gekauft  | was habe ich gekauft | place=Japan
+            was habe ich in Japan gemacht  | was habe ich gemacht | place=Japan
+            where was I on 3 May 2019      | where was I | time=2019-05-03/2019-05-03
+            where is the hotel in:Tokyo    | where is the hotel | place=Tokyo
+            how to cook ramen in 2019      | how to cook ramen | time=2019-01-01/2019-12-31
             my top artists 2019            | ''      | kind=listening time=2019-01-01/2019-12-31
             songs in Tokyo                 | ''      | kind=listening place=Tokyo
             songs of experience in Tokyo   | songs of experience | place=Tokyo
@@ -167,6 +170,23 @@ class FilterParserTest {
         ParsedQuery parsed =
                 FilterParser.parse(query, NAMES, LocalDate.of(2024, 1, 15).atStartOfDay(ZoneId.of(zone)));
         assertEquals(List.of(days), parsed.values(ParsedQuery.TIME));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            What did the hotel in Tokyo cost?    | Tokyo
+            was habe ich in Japan gekauft        | Japan
+            my booking number in 2019            | 2019-01-01/2019-12-31
+            when is the dinner with Maren        | ''
+            Did I pay the rent for the flat in Tokyo that we had last summer | 2023-06-01/2023-08-31 Tokyo
+            """)
+    void thePlaceAndDateOfAQuestionAreOnlyPreferred(String query, String preferences) {
+        ParsedQuery parsed = parse(query);
+        assertEquals(query, parsed.text());
+        assertEquals(List.of(), parsed.filters());
+        assertEquals(
+                preferences,
+                parsed.preferences().stream().map(one -> one.value()).collect(Collectors.joining(" ")));
     }
 
     @Test
