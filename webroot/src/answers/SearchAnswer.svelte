@@ -5,17 +5,22 @@
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import { BOLD_MARK } from '../words/answer-phrases'
-  import { dayOf, shortDayAndYear } from '../words/format'
   import AnswerRows from './AnswerRows.svelte'
+  import Evidence from './Evidence.svelte'
   import { describeQuery } from './interpretation'
-  import { linkRecord } from './links'
   import { loadAnswer } from './load'
-  import { isVenue, translatePlace } from './names'
+  import { translatePlace } from './names'
   import { markVenue } from './venues'
   import { describeAnswer, describeNotes } from './wording'
 
+  interface Props {
+    outcome: AnswerOutcome
+    correctedQuestion?: string | undefined
+    /** Called when an answer is shown, which may be later than the search or after a choice. */
+    onanswer: () => void
+  }
   /** The answer to a search, or why it has none. Create it again for another search. */
-  let { outcome, correctedQuestion }: { outcome: AnswerOutcome; correctedQuestion?: string | undefined } = $props()
+  let { outcome, correctedQuestion, onanswer }: Props = $props()
 
   let chosen = $state.raw<HistoryQuery | undefined>()
   const followUp = $derived(chosen ?? (outcome.unanswered?.reason === 'late' ? outcome.unanswered.interpretation : undefined))
@@ -23,10 +28,7 @@
   const { answer, unanswered } = $derived<AnswerOutcome>(followUp ? (loaded.value ?? {}) : outcome)
   const query = $derived((answer ?? unanswered)?.interpretation ?? followUp)
   const candidates = $derived(unanswered?.candidates ?? outcome.unanswered?.candidates ?? [])
-  const evidence = $derived.by(() => {
-    if (!answer || answer.rows?.length) return []
-    return answer.date ? answer.evidence.slice(0, 1) : answer.evidence.filter(({ date }, i, all) => all.findIndex((other) => other.date === date) === i)
-  })
+  $effect(() => void (answer && onanswer()))
 </script>
 
 <section class="card" aria-label={w.answers.title} data-testid="answer">
@@ -51,17 +53,7 @@
   {#if answer && query}
     {@const notes = describeNotes(answer)}
     {#if notes}<p class="dim">{notes}</p>{/if}
-    {#if answer.rows?.length}<div><AnswerRows {answer} /></div>{/if}
-    {#if evidence.length}
-      <p class="links">
-        <span class="dim">{w.answers.evidence}</span>
-        {#each evidence as record (record.date)}
-          <a class="link" href={linkRecord(query, record)}>{shortDayAndYear(dayOf(record.date))}{record.from_photos ? ` (${w.life.fromPhotos})` : ''}</a>
-        {/each}
-        {#if query.place && isVenue(query)}<a class="link" href={href('place', query.place_id)}>{translatePlace(query.place)}</a>{/if}
-        {#if query.person_id && query.subject !== 'birthdays'}<a class="link" href={href('people', query.person_id)}>{query.person}</a>{/if}
-      </p>
-    {/if}
+    {#if answer.rows?.length}<div><AnswerRows {answer} /></div>{:else if answer.evidence.length}<Evidence {answer} />{/if}
   {/if}
 </section>
 

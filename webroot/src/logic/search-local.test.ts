@@ -4,6 +4,8 @@ import { dayOf, isoOf } from '../words/format'
 import { Life, type Period } from './life'
 import { BOLOGNA, COPENHAGEN, lifeOf, ROME, UTRECHT } from './lives'
 import { searchLocally } from './search-local'
+import { buildPersonRows } from './search-people'
+import { putExactFirst } from './search-rows'
 
 const { overview } = lifeOf('2019-01-01', [[UTRECHT, 20], [ROME, 3], [UTRECHT, 20], [BOLOGNA, 2], [UTRECHT, 20], [COPENHAGEN, 2], [UTRECHT, 20]])
 /** With a day in Sweden during the trip to Copenhagen. */
@@ -16,6 +18,20 @@ const names = (text: string, period?: Period) => find(text, period).rows.map((ro
 test('a town is found with its nights, trips and places; places of that name come first', () => {
   expect(names('rome')).toEqual(['town: Rome', 'place: Rome Café', 'place: Forum', 'trip: Rome'])
   expect(find('rome').days.map(({ day, hue }) => [isoOf(day), hue])).toEqual([['2019-01-21', 3], ['2019-01-22', 3], ['2019-01-23', 3]])
+})
+
+test('a renamed trip is found by its name, and an exact title comes first', () => {
+  const renamed = new Life(overview)
+  Object.assign(renamed.trips[1] ?? {}, { name: 'Rome with Maja' })
+  Object.assign(renamed.trips[2] ?? {}, { name: 'Air' })
+  const titles = (text: string) => putExactFirst(searchLocally(renamed, PLACES, text).rows, text).map((row) => row.title.text)
+  expect([titles('rome with maja'), titles('air')]).toEqual([['Rome with Maja'], ['Air', 'Bel*Air']])
+})
+
+test('a person comes first if the text has only whole words of the name', () => {
+  const people = ['Ada Rome', 'Romeo'].map((name) => ({ id: name, name, addresses: [], hasCard: true, records: 2, first: null, last: '2019-03-04T12:00:00Z' }))
+  const [first, second] = putExactFirst([...find('rome').rows, ...buildPersonRows(people, 'rome')], 'rome')
+  expect([first?.title.text, first?.reason?.text, second?.kind]).toEqual(['Ada Rome', 'Last contact on 4 March 2019', 'town'])
 })
 
 test('a country finds its places and the towns without a night', () => {

@@ -20,7 +20,7 @@ export const NO_LOCAL_RESULTS: LocalResults = { rows: [], days: [] }
 const PAGES: Page[] = ['life', 'map', 'places', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'years', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'add', 'devices', 'settings', 'status', 'about']
 
 /** An excluded word or a filter such as `in:`, which only the server understands. */
-const OPERATOR = /(^|\s)(-\S|(kind|in|from|before|after|subject|label|has):)/i
+const OPERATOR = /(^|\s)(-\S|(kind|in|trip|from|before|after|subject|label|has):)/i
 
 /** A text, the codes of the visited countries that it names, and the period to search. */
 interface Query {
@@ -80,6 +80,7 @@ function tripRows(life: Life, q: Query): Row[] {
   })
   return life.tripsIn(q.period ?? life.all).toReversed().flatMap((t) => {
     const towns = t.stops.flatMap((stop) => life.towns[stop.town] ?? [])
+    if (t.name && matches(t.name, q.text)) return [row(t, unmarked(w.search.nameMatches), towns[0]?.hue)]
     const town = towns.find((stop) => isFound(stop, q))
     if (town) return [row(t, emphasise(w.search.stayedIn(town.name || w.atSea), town.name), town.hue)]
     // Every trip begins and ends in a home country, which is therefore no reason to list it.

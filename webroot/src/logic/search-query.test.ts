@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { chipsOf, corrected, periodLabel, periodOf, requestOf } from './search-query'
+import { lifeOf, ROME, UTRECHT } from './lives'
+import { chipsOf, corrected, periodLabel, periodOf, requestOf, suggestCountry } from './search-query'
 import { withText } from './search-route'
 import { formatRoute, parseRoute } from './url'
 
@@ -23,6 +24,20 @@ test('removing a recognised filter cuts its words out of the query', () => {
   const text = '🍜 in Tokyo since 2019'
   const chips = chipsOf({ page: 'search', find: text }, text, [{ type: 'place', value: 'Tokyo', start: 3, end: 11 }, { type: 'time', value: '2019-01-01/..', start: 12, end: 22 }])
   expect(chips.map((chip) => [chip.label, chip.without.find])).toEqual([['Tokyo', '🍜 since 2019'], ['Since 1 January 2019', '🍜 in Tokyo']])
+})
+
+test.each([
+  ['2019-01-21/2019-01-24', /^Rome \(21\s?–\s?24 January 2019\)$/], ['2019-01-21/2019-01-24,2020-05-01/2020-05-03', /^Rome \(January 2019\); May 2020$/], ['', /^No such trip$/],
+])('the chip of the trips "%s" has their names and dates', (value, label) => {
+  const life = lifeOf('2019-01-01', [[UTRECHT, 20], [ROME, 3], [UTRECHT, 20]])
+  expect(chipsOf(route(''), 'trip:Rome', [{ type: 'trip', value, start: 0, end: 9 }], '', life)[0]?.label).toMatch(label)
+})
+
+test.each([
+  ['invoice from New Zealand', '#/search?find=invoice&place=NZ'], ['japan hotel', '#/search?find=hotel&place=JP'], ['Japan', undefined], ['hotel -Japan', undefined], ['hotel France', undefined],
+])('a visited country in "%s" is offered as a filter', (text, hash) => {
+  const offer = suggestCountry({ page: 'search' }, text, ['JP', 'NZ'])
+  expect(offer && formatRoute(offer.route)).toBe(hash)
 })
 
 test('removing a filter of the URL keeps the others', () => {

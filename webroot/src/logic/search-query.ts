@@ -1,11 +1,11 @@
 import type { FilterType, ParsedFilter, SearchRequest, SearchResponse } from '../api/search'
 import { w } from '../words'
 import { type DayNumber, dayOf, dayRange, isoOf, longDay, monthYear } from '../words/format'
-import { type Period, yearOf } from './life'
-import { plain } from './search'
+import { type Life, type Period, yearOf } from './life'
+import { isSameName, plain } from './search'
 import { withOptions, withText } from './search-route'
 import { kindTitle } from './search-rows'
-import { country } from './titles'
+import { country, tripTitle } from './titles'
 import type { Route, SearchOptions } from './url'
 
 /** An active filter, and the route without it. */
@@ -52,16 +52,47 @@ function labelOf(type: FilterType, value: string): string {
   return periodLabel({ from: from === '..' ? -Infinity : dayOf(from), to: to === '..' ? Infinity : dayOf(to) })
 }
 
+/** The names and dates of the trips of a filter, whose value has the first and last day of each. */
+function labelTrips(value: string, life: Life | null | undefined): string {
+  const periods = value.split(',').filter(Boolean)
+  return periods.map((period) => {
+    const [from = 0, to = 0] = period.split('/').map(dayOf)
+    const trip = life?.trips.find((one) => one.from === from)
+    const dates = periods.length > 1 ? monthYear(from) : dayRange(from, to)
+    return life && trip ? `${tripTitle(life, trip)} (${dates})` : dates
+  }).join('; ') || w.search.noTrip
+}
+
 /** The filters that the server recognised in `text`, then those of the URL. */
-export function chipsOf(route: Route, text: string, parsed: ParsedFilter[], personName?: string): Chip[] {
+export function chipsOf(route: Route, text: string, parsed: ParsedFilter[], personName?: string, life?: Life | null): Chip[] {
   const options = route.search ?? {}
   const period = periodOf(options)
   const cut = ({ start, end }: ParsedFilter) => `${text.slice(0, start).trim()} ${text.slice(end).trim()}`.trim()
   return [
-    ...parsed.map((filter) => ({ type: filter.type, label: labelOf(filter.type, filter.value), without: withText(route, cut(filter)) })),
+    ...parsed.map((filter) => ({ type: filter.type, label: filter.type === 'trip' ? labelTrips(filter.value, life) : labelOf(filter.type, filter.value), without: withText(route, cut(filter)) })),
     ...(['kind', 'person', 'place'] as const).flatMap((type) => (options[type] ? [{ type, label: (type === 'person' && personName) || labelOf(type, options[type]), without: withOptions(route, { [type]: undefined }) }] : [])),
     ...(period ? [{ type: 'time' as const, label: periodLabel(period), without: withOptions(route, { from: undefined, to: undefined }) }] : []),
   ]
+}
+
+const MAX_COUNTRY_WORDS = 3
+const MAX_TYPED_WORDS = 12
+const PREPOSITION = /(^|\s)(from|to|of|aus|von|nach)(\s+(the|der|den))?$/i
+
+/** A visited country among other words, as in "invoice from Japan", and the search with it as a filter. */
+export function suggestCountry(route: Route, text: string, codes: string[]): { name: string; route: Route } | undefined {
+  const words = text.trim().split(/\s+/)
+  if (words.length > MAX_TYPED_WORDS) return undefined
+  const countries = codes.filter(Boolean).map((code) => ({ code, name: country(code) }))
+  for (let length = MAX_COUNTRY_WORDS; length > 0; length--) {
+    for (let at = 0; at + length <= words.length; at++) {
+      const typed = words.slice(at, at + length).join(' ')
+      const found = /^-|[:"]/.test(typed) ? undefined : countries.find(({ name }) => isSameName(name, typed))
+      const rest = found && [words.slice(0, at).join(' ').replace(PREPOSITION, ''), ...words.slice(at + length)].join(' ').trim()
+      if (found && rest) return { name: found.name, route: withOptions(withText(route, rest), { place: found.code }) }
+    }
+  }
+  return undefined
 }
 
 /** The place of a question such as "when was I last in Tokyo", if that is all the server found in the query. */

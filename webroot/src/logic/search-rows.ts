@@ -5,6 +5,7 @@ import { isEntryKind, nameOf } from './entries'
 import { dayOf, longDay, words } from '../words/format'
 import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
 import type { Life } from './life'
+import { isSameName } from './search'
 import { townName } from '../words/towns'
 import type { DocumentTarget, Route } from './url'
 
@@ -31,6 +32,8 @@ export interface Row {
   id?: string
   /** The number of identical records that the row stands for, if there are several. */
   records?: number
+  /** Whether it has none of the words, but a similar meaning. */
+  isGuess?: boolean
 }
 
 /** The preview of one kind. `count` includes results that are not loaded. */
@@ -47,6 +50,8 @@ const IDENTIFIED_BY_TITLE = ['web_visit', 'search', 'watch']
 const TIMELINE_KINDS = ['stay', 'move', 'path']
 /** The sources whose places are entries of their day if they have a time. */
 const PLACEMARK_SOURCES = ['kml', 'gpx', 'geojson', 'csv']
+/** The kinds whose exact title comes first. */
+const TITLED_KINDS = ['day', 'town', 'place', 'trip', 'note', 'message', 'document']
 const PREVIEW_ROWS = 4
 const PREVIEW_PHOTOS = 12
 const SNIPPET_LEAD = 30
@@ -121,6 +126,7 @@ export function rowOf(hit: Hit, life: Life | null | undefined): Row {
     title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
     detail: [hit.cancelled && w.people.cancelled, person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     ...findDocument(hit),
+    isGuess: hit.match === 'meaning',
     reason: reason === undefined ? undefined : unmarked(reason),
     snippet: nearFirstSpan({ text: isDerivedPlace && !hit.highlights.length ? withTownNames(hit.snippet) : hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
   }
@@ -135,6 +141,12 @@ export function mergeRows(local: Row[], hits: Hit[], life?: Life | null): Row[] 
     else if (first.id) first.records = (first.records ?? 1) + 1
   }
   return [...rows.values()]
+}
+
+/** Moves the people that the browser found to the front, and after them the rows whose whole title is the text. */
+export function putExactFirst(rows: Row[], text: string): Row[] {
+  const rank = (row: Row) => (row.kind === 'contact' && !row.id ? 0 : TITLED_KINDS.includes(row.kind) && isSameName(row.title.text, text) ? 1 : 2)
+  return rows.map((row) => ({ row, rank: rank(row) })).sort((a, b) => a.rank - b.rank).map(({ row }) => row)
 }
 
 /** The number of results that some rows stand for. */

@@ -11,9 +11,11 @@ afterEach(() => use('en-GB'))
 describe('names', () => {
   test.each([
     ['Café Jules', 'cafe'], ['Łódź', 'lodz'], ['Tromsø', 'tromso'], ['Ærøskøbing', 'Aeroskobing'], ['Großmarkt', 'grossmarkt'], ['Zürich', 'ZURICH'], ['St. Pauli', 'St. Pauli'], ['Aix-en-Provence', 'provence aix'], ["L'Aquila", 'aquila'],
+    ['Sensō-ji', 'Sensoji'], ['Sensō-ji', 'senso ji'], ['Sensoji', 'Sensō-ji'], ['Saint-Étienne', 'saint etienne'], ["Philosopher's Path", 'path philosophers'], ['Hawaiʻi', 'hawaii'],
   ])('%s is found by %s', (name, text) => expect(matches(name, text)).toBe(true))
-  test.each([['Rome', 'ome'], ['Rome', 'rome italy'], ['Rome', '?'], ['Rome', '']])('%s is not found by "%s"', (name, text) => expect(matches(name, text)).toBe(false))
+  test.each([['Rome', 'ome'], ['Rome', 'rome italy'], ['Rome', '?'], ['Rome', ''], ['Sensō-ji', 'ensoji']])('%s is not found by "%s"', (name, text) => expect(matches(name, text)).toBe(false))
   test('the matching words are highlighted', () => expect(highlight('Le Café Jules', 'jul cafe').spans).toEqual([[3, 7], [8, 13]]))
+  test('all words of a joined name are highlighted', () => expect(highlight('Old Sensō-ji Gate', 'sensoji').spans).toEqual([[4, 9], [10, 12]]))
 })
 
 describe('dates', () => {

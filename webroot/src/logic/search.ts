@@ -9,19 +9,36 @@ const LETTERS: Record<string, string> = { ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ
 /** Letters without accents, in lower case, so that "cafe" finds "Café". */
 export const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[øłđðþßæœı]/g, (l) => LETTERS[l] ?? l)
 
-const wordsOf = (text: string): string[] => plain(text).split(/[^\p{L}\p{N}]+/u).filter(Boolean)
+/** Unicode counts the apostrophes of names such as Hawaiʻi as letters. */
+const WORD = /(?:(?![ʻʼ])[\p{L}\p{M}\p{N}])+/gu
 
-/** Every word of the text begins a word of the name. */
+export const wordsOf = (text: string): string[] => plain(text).match(WORD) ?? []
+
+/** The indexes of the words that a part begins. It may run on into the following words, as "sensoji" does in "Sensō-ji". */
+function findWords(words: string[], part: string): number[] {
+  return words.flatMap((_, first) => {
+    let [joined, end] = ['', first]
+    while (joined.length < part.length && end < words.length && part.startsWith(joined)) joined += words[end++]
+    return joined.startsWith(part) ? Array.from({ length: end - first }, (_, i) => first + i) : []
+  })
+}
+
+/** Every word of the text begins a word of the name, or all of them together do, as "senso ji" does for "Sensoji". */
 export function matches(name: string, text: string): boolean {
   const [words, asked] = [wordsOf(name), wordsOf(text)]
-  return asked.length > 0 && asked.every((part) => words.some((word) => word.startsWith(part)))
+  const isFound = (part: string) => findWords(words, part).length > 0
+  return asked.length > 0 && (asked.every(isFound) || (asked.length > 1 && isFound(asked.join(''))))
 }
+
+/** Whether two names differ at most in case, accents, spaces and punctuation. */
+export const isSameName = (name: string, other: string): boolean => wordsOf(name).length > 0 && wordsOf(name).join('') === wordsOf(other).join('')
 
 /** A name with the words marked that a text matches. */
 export function highlight(name: string, text: string): Highlighted {
   const asked = wordsOf(text)
-  const words = [...name.matchAll(/[\p{L}\p{M}\p{N}]+/gu)].filter(([word]) => asked.some((part) => plain(word).startsWith(part)))
-  return { text: name, spans: words.map((word) => [word.index, word.index + word[0].length]) }
+  const words = [...name.matchAll(WORD)]
+  const found = [...asked, asked.join('')].flatMap((part) => findWords(words.map(([word]) => plain(word)), part))
+  return { text: name, spans: words.filter((_, i) => found.includes(i)).map((word) => [word.index, word.index + word[0].length]) }
 }
 
 const DAY = 86_400_000

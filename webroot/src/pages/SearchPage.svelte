@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down'
+  import ChevronRight from '@lucide/svelte/icons/chevron-right'
   import Search from '@lucide/svelte/icons/search'
   import { untrack } from 'svelte'
   import NotUnderstood from '../answers/NotUnderstood.svelte'
@@ -10,9 +12,10 @@
   import { hereOn, monthYear, today } from '../words/format'
   import { scopeOfSearch } from '../logic/listening'
   import { buildDayRow, NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
-  import { askedPlace, chipsOf, findAskedDay, periodOf, requestOf } from '../logic/search-query'
+  import { buildPersonRows } from '../logic/search-people'
+  import { askedPlace, chipsOf, findAskedDay, periodOf, requestOf, suggestCountry } from '../logic/search-query'
   import { withOptions, withText } from '../logic/search-route'
-  import { groupRows, kindLabel, mergeRows } from '../logic/search-rows'
+  import { groupRows, kindLabel, mergeRows, putExactFirst, type Row } from '../logic/search-rows'
   import { marksByYear } from '../logic/search-when'
   import { townName } from '../words/towns'
   import { formatRoute, parseRoute, type SearchOptions } from '../logic/url'
@@ -23,6 +26,7 @@
   import ImmichRow from '../search/ImmichRow.svelte'
   import ModelSuggestion from '../search/ModelSuggestion.svelte'
   import Notices from '../search/Notices.svelte'
+  import PhotoNote from '../search/PhotoNote.svelte'
   import RecordDialog from '../search/RecordDialog.svelte'
   import Results from '../search/Results.svelte'
   import WhenColumn from '../search/WhenColumn.svelte'
@@ -84,7 +88,11 @@
     const rows = found.rows.filter((row) => (!applied.kind || row.kind === applied.kind) && (!asked || row.kind === 'town' || row.kind === 'trip'))
     return { rows, days: rows.length || !applied.kind ? found.days : [] }
   })
-  const rows = $derived(mergeRows(askedDay === undefined ? local.rows : [buildDayRow(lake.life, askedDay), ...local.rows], hits, lake.life))
+  const people = $derived(buildPersonRows(outcome?.people ?? [], outcome?.text ?? ''))
+  const rows = $derived.by(() => {
+    const merged = mergeRows([...people, ...(askedDay === undefined ? [] : [buildDayRow(lake.life, askedDay)]), ...local.rows], hits, lake.life)
+    return applied.sort ? merged : putExactFirst(merged, text)
+  })
   const groups = $derived(groupRows(rows, response?.counts.kinds ?? {}))
   const total = $derived(groups.reduce((sum, group) => sum + group.count, 0))
   const isList = $derived(!isGrouped(applied) || (groups.length === 1 && !local.rows.length))
@@ -98,14 +106,21 @@
     return years.flatMap((year) => year.days).filter(({ day }) => day >= from && day <= to)
   })
   const personName = new PersonName(() => options.person ?? '')
-  const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed, personName.text))
-  const offerText = $derived(parsed.some((filter) => !response?.total || (filter.type === 'place' && !asked)))
+  const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed, personName.text, lake.life))
+  const offerText = $derived(parsed.some((filter) => !response?.total || filter.type === 'trip' || (filter.type === 'place' && !asked)))
+  const hasPlace = $derived(chips.some(({ type }) => type === 'place' || type === 'trip'))
+  const offeredCountry = $derived(response && !stale && !hasPlace && !applied.parse ? suggestCountry(router.route, text, lake.life?.overview.countries.map(({ code }) => code) ?? []) : undefined)
+
+  /** The search whose answer came later than its results. */
+  let answeredKey = $state('')
+  const hasAnswer = $derived(!!question && (!!response?.answer || answeredKey === shownKey))
 
   const immich = new Polled(immichStatus)
   $effect(() => void (lake.isOwner && immich.load()))
   const kindFilters = $derived([applied.kind, ...parsed.map((filter) => filter.type === 'kind' && filter.value)].filter((kinds) => !!kinds))
   const allowsPhotos = $derived(kindFilters.every((kinds) => /\b(media|photos)\b/.test(String(kinds))))
   const asksImmich = $derived(!!immich.latest?.smartSearch && !stale && !!response?.text && !question && applied.mode !== 'words' && allowsPhotos)
+  const searchesPictures = $derived(!!immich.latest?.smartSearch && applied.mode !== 'words')
   const isIndexing = $derived(!!response?.indexing)
   /** The search for which Immich has found photos. */
   let immichKey = $state('')
@@ -114,7 +129,7 @@
   let heading = $state.raw<{ words: string; query: string; lead: string } | undefined>()
   $effect.pre(() => {
     const query = text.trim()
-    const advice = chips.length ? s.noneFiltered : s.none
+    const advice = chips.length ? s.noneFiltered(chips.some(({ type }) => type === 'trip')) : s.none
     if (!isActive) heading = undefined
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
     else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
@@ -122,6 +137,10 @@
     else if (!total && immichKey === key) heading = { words: w.immich.results.only, query: response?.text ?? query, lead: '' }
     else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
+
+  function closeKeyboard(e: KeyboardEvent & { currentTarget: HTMLElement }) {
+    if (e.key === 'Enter' && !e.isComposing) e.currentTarget.blur()
+  }
 </script>
 
 <!-- Immich always finds something, so its row comes first only in a search for photos. -->
@@ -131,37 +150,50 @@
   {/if}
 {/snippet}
 
-<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !!(status.latest ?? status.error)}>
+{#snippet photoNote(photos: Row[])}
+  {#if response?.text}<PhotoNote rows={photos} {searchesPictures} />{/if}
+{/snippet}
+
+<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !!outcome?.people && !!(status.latest ?? status.error)}>
   <label class="field phone">
     <Search size={18} strokeWidth={1.75} aria-hidden="true" />
     <!-- svelte-ignore a11y_autofocus -->
-    <input type="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus={!untrack(() => isActive)} autocomplete="off" oninput={(e) => router.update(withText(router.route, e.currentTarget.value))} />
+    <input type="search" enterkeyhint="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus={!untrack(() => isActive)} autocomplete="off" oninput={(e) => router.update(withText(router.route, e.currentTarget.value))} onkeydown={closeKeyboard} />
   </label>
   <h1 class="large" aria-live="polite">{#if heading}<Rich text={heading.words} /> <b><bdi>{heading.query}</bdi></b>{:else}{w.bar.search}{/if}</h1>
   {#if response && question && !stale}
-    {#key key}<SearchAnswer outcome={response} correctedQuestion={response.corrected_question} />{/key}
+    {#key key}<SearchAnswer outcome={response} correctedQuestion={response.corrected_question} onanswer={() => (answeredKey = key)} />{/key}
   {:else}
     <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
   {/if}
   <NotUnderstood {text} response={stale ? undefined : response} />
-  <FilterBar {chips} {likeTitle} {offerText} people={[...new Set(hits.flatMap((hit) => (hit.person ? [nameOf(hit.person)] : [])))]} active={isActive} />
-  <Notices {outcome} status={status.latest} onretry={() => retries++} />
-  {#if lake.isOwner && status.latest?.meaning.state === 'on'}<ModelSuggestion />{/if}
-  {#if isActive}
-    <div class="columns">
-      <div>
-        {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
-        {#if kindFilters.length}{@render immichRow()}{/if}
-        <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} isBelowAnswer={!!question && local.rows[0]?.kind !== 'day'} />
-        {#if isList && (hasMoreLocal || response?.next)}
-          <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
-        {/if}
-        {#if !kindFilters.length}{@render immichRow()}{/if}
+  {#if hasAnswer}
+    {@const Chevron = serverSearch.isUnfolded ? ChevronDown : ChevronRight}
+    <button class="button fold" aria-expanded={serverSearch.isUnfolded} onclick={() => (serverSearch.isUnfolded = !serverSearch.isUnfolded)} data-testid="word-search">
+      <Chevron size={18} strokeWidth={1.75} aria-hidden="true" />{s.wordSearch(total)}
+    </button>
+  {/if}
+  {#if !hasAnswer || serverSearch.isUnfolded}
+    <FilterBar {chips} {likeTitle} {offerText} {offeredCountry} people={[...new Set(hits.flatMap((hit) => (hit.person ? [nameOf(hit.person)] : [])))]} active={isActive} />
+    <Notices {outcome} status={status.latest} onretry={() => retries++} />
+    {#if lake.isOwner && status.latest?.meaning.state === 'on'}<ModelSuggestion />{/if}
+    {#if isActive}
+      <div class="columns">
+        <div>
+          {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
+          {#if kindFilters.length}{@render immichRow()}{/if}
+          <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} {photoNote} />
+          {#if !total && !stale && kindFilters.length && allowsPhotos}{@render photoNote([])}{/if}
+          {#if isList && (hasMoreLocal || response?.next)}
+            <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
+          {/if}
+          {#if !kindFilters.length}{@render immichRow()}{/if}
+        </div>
+        {#if years.length}<WhenColumn {years} results={outcome?.when?.years ?? {}} />{/if}
       </div>
-      {#if years.length}<WhenColumn {years} results={outcome?.when?.years ?? {}} />{/if}
-    </div>
-  {:else}
-    <Help />
+    {:else}
+      <Help />
+    {/if}
   {/if}
 </div>
 {#if options.record}
@@ -180,6 +212,10 @@
     padding-bottom: var(--s4);
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  .fold {
+    margin-bottom: var(--s16);
   }
 
   .lead {

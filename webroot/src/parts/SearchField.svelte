@@ -27,6 +27,8 @@
   }
 
   function leave(e: KeyboardEvent) {
+    // This closes the keyboard of a tablet, which covers the results.
+    if (e.key === 'Enter' && !e.isComposing && matchMedia('(pointer: coarse)').matches) field.blur()
     if (e.key !== 'Escape') return
     if (router.route.page === 'search') history.back()
     field.blur()
@@ -38,7 +40,7 @@
 <div class="search" onfocusout={(e) => (isSuggesting &&= e.currentTarget.contains(e.relatedTarget as Node | null))}>
   <label class="field">
     <Search size={18} strokeWidth={1.75} aria-hidden="true" />
-    <input bind:this={field} type="search" aria-label={w.bar.search} placeholder={w.bar.search} value={text} autocomplete="off" spellcheck="false"
+    <input bind:this={field} type="search" enterkeyhint="search" aria-label={w.bar.search} placeholder={w.bar.search} value={text} autocomplete="off" spellcheck="false"
       oninput={(e) => find(e.currentTarget.value)} onkeydown={leave} onclick={() => (isSuggesting = true)} onfocus={() => (focused = true)} onblur={() => (focused = false)} data-testid="search" />
     <kbd aria-hidden="true">{focused ? 'Esc' : '/'}</kbd>
   </label>

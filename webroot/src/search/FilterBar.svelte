@@ -14,13 +14,15 @@
     likeTitle: string
     /** Whether to offer searching the words of the recognised filters as text. */
     offerText: boolean
+    /** A country in the text that could be a filter. */
+    offeredCountry: { name: string; route: Route } | undefined
     /** Suggestions for the person filter. */
     people: string[]
     /** Whether there is a search to sort. */
     active: boolean
   }
   /** The active filters, the form to change them, and the choice of order and mode. */
-  let { chips, likeTitle, offerText, people, active }: Props = $props()
+  let { chips, likeTitle, offerText, offeredCountry, people, active }: Props = $props()
 
   const s = w.search
   const options = $derived(router.route.search ?? {})
@@ -41,7 +43,7 @@
 </script>
 
 {#snippet chip(type: string, label: string, without: Route)}
-  <button class="chip" aria-label={s.removeFilter([type, label].filter(Boolean).join(' '))} onclick={() => remove(without)} data-testid="chip">
+  <button class="chip" title={label} aria-label={s.removeFilter([type, label].filter(Boolean).join(' '))} onclick={() => remove(without)} data-testid="chip">
     {#if type}<span class="dim">{type}</span>{/if} <bdi>{label}</bdi><X size={16} strokeWidth={1.75} aria-hidden="true" />
   </button>
 {/snippet}
@@ -52,6 +54,7 @@
   {#each chips as { type, label, without }, i (i)}{@render chip(s.filterTypes[type], label, without)}{/each}
   {#if options.parse}{@render chip('', s.textOnly, withOptions(router.route, { parse: undefined }))}{/if}
   {#if offerText}<a class="link" href={formatRoute(withOptions(router.route, { parse: 'false' }))}>{s.asText}</a>{/if}
+  {#if offeredCountry}<a class="link" href={formatRoute(offeredCountry.route)}>{s.onlyIn(offeredCountry.name)}</a>{/if}
   {#if active}
     <span class="choices">
       <label><span class="dim">{s.sort}</span>

@@ -20,7 +20,7 @@
   let retries = $state(0)
   let isExpanded = $state(false)
 
-  const rows = $derived((found?.results ?? []).map((hit) => ({ ...rowOf(hit, undefined), key: `immich-${hit.id}` })))
+  const rows = $derived((found?.results ?? []).map((hit) => ({ ...rowOf(hit, undefined), key: `immich-${hit.id}`, isGuess: false })))
   const shown = $derived(isExpanded ? rows : rows.slice(0, FIRST))
 
   $effect(() => {

@@ -10,6 +10,7 @@
   import { viewer } from '../photos/viewer.svelte'
   import { lake } from '../state/lake.svelte'
   import { serverSearch } from '../state/search.svelte'
+  import { w } from '../words'
 
   /** Photos as in the gallery. The viewer pages through them in the order of the results. */
   let { rows }: { rows: Row[] } = $props()
@@ -62,12 +63,14 @@
 </script>
 
 <ul bind:clientWidth={width} style:height="{height}px" aria-busy={loadedRows !== rows} data-testid="photo-results">
-  {#each rows as { key, id = '', title, detail }, i (key)}
+  {#each rows as { key, id = '', title, detail, snippet, isGuess }, i (key)}
     {@const box = boxes[i]}
     {@const photo = photos[i]}
     {#if box && photo}
       <li class:selected={key === serverSearch.selected} style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px" style:height="{box.height}px">
-        <Tile {photo} fileId={id} label="{title.text}, {detail}" title={detail} onloadcapture={(e) => measure(photo, e.target as HTMLImageElement)} onfocus={() => (serverSearch.selected = key)} onclick={() => open(id, i)} />
+        <Tile {photo} fileId={id} label="{title.text}, {detail}" title={[detail, snippet?.text].filter(Boolean).join('\n')} onloadcapture={(e) => measure(photo, e.target as HTMLImageElement)} onfocus={() => (serverSearch.selected = key)} onclick={() => open(id, i)}>
+          {#if isGuess}<span class="guess" data-testid="guess">{w.search.photos.guess}</span>{/if}
+        </Tile>
       </li>
     {/if}
   {/each}
@@ -83,6 +86,17 @@
     position: absolute;
     border-radius: 4px;
     scroll-margin: var(--s40);
+  }
+
+  .guess {
+    position: absolute;
+    bottom: var(--s4);
+    left: var(--s4);
+    padding: 0 6px;
+    border-radius: 4px;
+    background: var(--sheet);
+    color: var(--text);
+    font: var(--t13);
   }
 
   .selected {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick } from 'svelte'
+  import { type Snippet, tick } from 'svelte'
   import { withOptions } from '../logic/search-route'
   import { type Group, kindTitle, recordsOf, type Row } from '../logic/search-rows'
   import { formatRoute, type Route } from '../logic/url'
@@ -15,29 +15,23 @@
     list: Row[] | undefined
     /** Whether the server's rows still belong to the previous query. */
     stale: boolean
-    /** Below an answer, no row is selected at first, so that Enter after a question does not leave the page. */
-    isBelowAnswer: boolean
+    /** Shown above a grid of photos. */
+    photoNote: Snippet<[Row[]]>
   }
-  /** The results, and their selection with the arrow keys and Enter. */
-  let { groups, list, stale, isBelowAnswer }: Props = $props()
+  /** The results. The arrow keys select one, and Enter opens it. */
+  let { groups, list, stale, photoNote }: Props = $props()
 
   let root: HTMLElement
   let announcement = $state('')
-  /** Enter was pressed before the results for the typed text had arrived. */
-  let openWhenLoaded = $state(false)
+  /** A row stays selected on the way back from it, but Enter in the field opens it only directly after an arrow key. */
+  let followsArrow = false
 
   const shown = $derived(list ?? groups.flatMap((group) => group.rows))
-  const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? (isBelowAnswer ? undefined : shown[0]))
+  const selected = $derived(shown.find((row) => row.key === serverSearch.selected))
   const arePhotos = (all: Row[]) => all.length > 0 && all.every((row) => row.kind === 'media')
   const isInGrid = (row: Row) => arePhotos(list ?? [row])
   const routeOf = (row: Row): Route => (isInGrid(row) ? { ...router.route, photo: row.id } : row.document ? { ...router.route, document: row.document } : row.to) ?? withOptions(router.route, { record: row.id })
   const onlyKind = (kind: string) => formatRoute(withOptions(router.route, { kind }))
-
-  $effect(() => {
-    if (!openWhenLoaded || stale) return
-    openWhenLoaded = false
-    if (selected) router.navigate(routeOf(selected))
-  })
 
   async function move(step: number, inField: boolean) {
     serverSearch.selected = shown.at(selected ? (shown.indexOf(selected) + step) % shown.length : Math.min(0, step))?.key
@@ -52,12 +46,12 @@
     const target = e.target as HTMLElement
     const inField = target.matches('input[type=search]')
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]
-    openWhenLoaded = false
+    const canOpen = inField ? followsArrow : target.matches('body, main')
+    followsArrow = !!step
     if (router.route.photo || router.route.document || e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
     if (step && shown.length) void move(step, inField)
-    else if (e.key !== 'Enter' || !(inField || target.matches('body, main'))) return
-    else if (selected && !selected.id) router.navigate(routeOf(selected))
-    else openWhenLoaded = true
+    else if (e.key === 'Enter' && canOpen && selected) router.navigate(routeOf(selected))
+    else return
     e.preventDefault()
   }
 </script>
@@ -66,7 +60,7 @@
 
 {#snippet rows(all: Row[], showKind: boolean)}
   {#if arePhotos(all)}
-    <PhotoResults rows={all} />
+    <div>{@render photoNote(all)}<PhotoResults rows={all} /></div>
   {:else}
     <ul>
       {#each all as row (row.key)}

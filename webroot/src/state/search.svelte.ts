@@ -1,5 +1,7 @@
 import { ApiError, errorText } from '../api/http'
+import { type ListedPerson, people as listPeople } from '../api/people'
 import { type Hit, search, type SearchRequest, type SearchResponse } from '../api/search'
+import { mayBeName } from '../logic/search-people'
 import { lake } from './lake.svelte'
 
 const DEBOUNCE = 150
@@ -17,6 +19,8 @@ export interface Outcome {
   response?: SearchResponse
   /** The best results of the kinds that have none on the first page. */
   others?: Hit[]
+  /** The people whose name or card has the text. Undefined while they are loading. */
+  people?: ListedPerson[] | undefined
   /** The days and years with results, regardless of the selected period. */
   when?: SearchResponse['counts']
   error?: string
@@ -37,6 +41,11 @@ async function otherKinds(request: SearchRequest, { counts, results }: SearchRes
   return found
 }
 
+/** A failure is ignored, because the results list the contacts too. */
+async function findPeople(request: SearchRequest, signal: AbortSignal): Promise<ListedPerson[]> {
+  return mayBeName(request) ? listPeople(request.q.trim(), 'frequent', PAGE_SIZE, 0, signal).then((page) => page.people, () => []) : []
+}
+
 /** The server's results for the search page. They stay until the next ones arrive, and while the user looks at one of them. */
 class Search {
   outcome = $state.raw<Outcome | undefined>()
@@ -44,6 +53,9 @@ class Search {
   /** The selected row and the scroll position, for the way back from a result. */
   selected = $state<string | undefined>()
   scrollTop = 0
+  /** Whether the user has opened the results below the answer to this text. */
+  isUnfolded = $state(false)
+  #key = ''
   #request: SearchRequest | undefined
   #stop = new AbortController()
   #timer: ReturnType<typeof setTimeout> | undefined
@@ -57,18 +69,26 @@ class Search {
   /** Runs a search after a short pause, and returns a function that cancels it. @param byKind whether every kind needs some results */
   run(key: string, request: SearchRequest | undefined, byKind: boolean): () => void {
     const isTyping = request?.q !== this.#request?.q
+    if (isTyping) this.isUnfolded = false
+    if (key !== this.#key) this.selected = undefined
+    this.#key = key
     this.#request = request
     this.#dataVersion = lake.dataVersion
     this.#stop = new AbortController()
     const { signal } = this.#stop
     const load = async (asked: SearchRequest) => {
+      const named = findPeople(asked, signal)
       const outcome = await this.#load(key, asked, byKind, signal)
       if (signal.aborted) return
-      this.#show(outcome)
+      this.#show({ ...outcome, people: this.outcome?.key === key ? this.outcome.people : undefined })
+      // Counting the records of everybody can take longer than the search, which does not wait for it.
+      const people = await named
+      if (signal.aborted) return
+      this.outcome &&= { ...this.outcome, people }
       if (outcome.response?.indexing || outcome.response?.unanswered?.reason === 'indexing') this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
     }
     if (request) this.#timer = setTimeout(load, isTyping ? DEBOUNCE : 0, request)
-    else this.#show({ key, text: '' })
+    else this.#show({ key, text: '', people: [] })
     return () => {
       clearTimeout(this.#timer)
       this.#stop.abort()
@@ -82,7 +102,7 @@ class Search {
     this.loadingMore = true
     try {
       const { results, next } = await search({ ...this.#request, limit: PAGE_SIZE, after: before.response.next, answer: false }, signal)
-      if (!signal.aborted) this.outcome = { ...before, response: { ...before.response, results: [...before.response.results, ...results], next } }
+      if (!signal.aborted) this.outcome = { ...before, people: this.outcome?.people, response: { ...before.response, results: [...before.response.results, ...results], next } }
     } catch (e) {
       lake.report(e)
     }
@@ -90,7 +110,7 @@ class Search {
   }
 
   #show(outcome: Outcome): void {
-    if (outcome.key !== this.outcome?.key) [this.selected, this.scrollTop] = [undefined, 0]
+    if (outcome.key !== this.outcome?.key) this.scrollTop = 0
     this.outcome = outcome
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,14 +74,23 @@ class AnswersPageIT extends BrowserTestCase {
         field.fill("where was I on 3 April 2019");
         field.press("Enter");
         assertThat(sentence).hasText("On 3 April 2019, you were in Leipzig.");
-        assertThat(session.byTestId("results").locator("a").first()).hasAttribute("href", "#/day/2019-04-03");
+        assertThat(field).not().isFocused();
+        Locator results = session.page.getByTestId("results");
+        assertThat(results).hasCount(0);
+        assertThat(session.page.getByTestId("chip")).hasCount(0);
         session.checkPage("answer");
+        assertThat(session.byTestId("word-search")).hasText(Pattern.compile("\\d+ results? for these words"));
+        session.byTestId("word-search").press("Enter");
+        assertThat(results.locator("a").first()).hasAttribute("href", "#/day/2019-04-03");
 
         field.fill("last email from Maren");
         session.byTestId("answer").getByText("Maren Voss").press("Enter");
         assertThat(sentence).hasText("Your last email from Maren Voss was on 5 April 2019.");
+        assertThat(session.byTestId("evidence").locator("a")).hasText("Maren Voss Email · Honey 5 Apr 2019");
+        assertThat(results).hasCount(0);
         field.fill("how many steps in 2019");
         assertThat(sentence).containsText("There is no data");
+        assertThat(results).hasCount(1);
 
         session.page.route("**/api/search?*", route -> {
             var body = new JsonObject(route.fetch().text());
@@ -123,6 +133,7 @@ class AnswersPageIT extends BrowserTestCase {
         Locator card = session.page.getByTestId("not-understood");
         field.fill("how many countires did I visit");
         assertThat(session.byTestId("corrected-question")).hasText("Read as: how many countries did I visit");
+        session.byTestId("word-search").click();
         assertThat(session.page.getByTestId("notices")).not().containsText("countries");
 
         field.fill("how many countries did I visit barefoot");

@@ -316,6 +316,7 @@ class PagesIT extends BrowserTestCase {
             session.go("").page.keyboard().press("/");
             session.page.keyboard().type("14 june 2025");
             session.byTestId("find").getByText("14 June 2025").waitFor();
+            session.page.keyboard().press("ArrowDown");
             session.page.keyboard().press("Enter");
             session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
         }

@@ -93,6 +93,10 @@ class SearchPageIT extends BrowserTestCase {
             assertThat(results(session).locator("mark")).hasText(new String[] {"booking", "confirmation", "booking"});
             assertThat(results(session).first()).containsText("Room <b>7</b>");
             session.assertAccessible();
+            session.page.keyboard().press("Enter");
+            session.page.keyboard().press("ArrowDown");
+            assertThat(session.page.locator("li.selected")).containsText("Your booking confirmation");
+            assertTrue(session.hash().startsWith("#/search"), session::hash);
 
             session.byTestId("find-day").press("Enter");
             assertThat(session.byTestId("entry-card").locator("h2")).hasText("Your booking confirmation");
@@ -148,6 +152,8 @@ class SearchPageIT extends BrowserTestCase {
     @Test
     void aContactLinksToItsPageAndItsRecordOpensOnAPhone() {
         try (BrowserSession session = open(Screen.PHONE, "#/search?find=maren")) {
+            assertThat(results(session).first()).containsText("Maren Holm");
+            assertThat(results(session).first()).containsText("No records");
             String link = session.byTestId("group-contact").getByTestId("find").getAttribute("href");
             assertTrue(link.startsWith("#/people/"), link);
             session.go("#/search?find=maren&record=" + link.substring("#/people/".length()));

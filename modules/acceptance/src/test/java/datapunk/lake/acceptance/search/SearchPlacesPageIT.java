@@ -43,11 +43,13 @@ class SearchPlacesPageIT extends BrowserTestCase {
 
             session.go("#/search?find=wann+war+ich+zuletzt+in+Lissabon")
                     .awaitText("Du warst zuletzt am 14. Mai 2021 in Lissabon.");
+            session.byTestId("word-search").click();
             assertThat(session.byTestId("group-town")).containsText("Lissabon");
             assertThat(session.byTestId("group-trip")).containsText("Lissabon");
             assertThat(session.byTestId("group-place")).containsText("Lissabon, Portugal");
 
             session.go("#/search?find=tram+is:starred").awaitText("„is:starred“ ist kein Operator");
+            assertThat(session.byTestId("photo-note")).containsText("Was auf den Bildern zu sehen ist, wird nicht");
             session.go("#/places/PT.Lisbon");
             assertThat(session.page.locator("h2 .town")).hasText("Lissabon");
         }
