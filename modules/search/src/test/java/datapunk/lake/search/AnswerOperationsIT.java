@@ -1,5 +1,8 @@
 package datapunk.lake.search;
 
+import static datapunk.lake.search.HealthExport.writeRecord;
+import static datapunk.lake.search.HealthExport.writeRun;
+import static datapunk.lake.search.HealthExport.writeSleep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.FaultException;
@@ -289,7 +292,10 @@ class AnswerOperationsIT {
         String fewSteps = writeRecord("StepCount", "count", 5, "04-01 00").replace("2019-04-01", today);
         lake.load(
                 other,
-                writeExport(writeRecord("StepCount", "count", 900, "04-01 08"), fewSteps.replace("+0200", "+0000")));
+                HealthExport.write(
+                        exports,
+                        writeRecord("StepCount", "count", 900, "04-01 08"),
+                        fewSteps.replace("+0200", "+0000")));
         assertEquals("900 count 2019-04-01", describe(other, "smallest steps"));
     }
 
@@ -392,7 +398,8 @@ class AnswerOperationsIT {
     }
 
     private static Path writeHealth() throws IOException {
-        return writeExport(
+        return HealthExport.write(
+                exports,
                 writeRun("01-20", 5, 140),
                 writeRun("02-10", 5, 150),
                 writeRun("04-01", 8, 150),
@@ -410,36 +417,5 @@ class AnswerOperationsIT {
                 writeSleep("AsleepCore", "04-01 23", "04-02 04"),
                 writeSleep("AsleepDeep", "04-02 04", "04-02 06"),
                 writeSleep("Asleep", "04-03 01", "04-03 06"));
-    }
-
-    private static Path writeExport(String... records) throws IOException {
-        return exports.write(
-                "export.xml",
-                "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<HealthData locale=\"en_US\">\n" + String.join("", records)
-                        + "</HealthData>\n");
-    }
-
-    private static String writeRecord(String type, String unit, double value, String hour) {
-        return "<Record type=\"HKQuantityTypeIdentifier%s\" unit=\"%s\" value=\"%s\"%s/>\n"
-                .formatted(type, unit, value, writeTimes(hour, hour));
-    }
-
-    private static String writeSleep(String phase, String from, String to) {
-        return "<Record type=\"HKCategoryTypeIdentifierSleepAnalysis\" value=\"HKCategoryValueSleepAnalysis%s\"%s/>\n"
-                .formatted(phase, writeTimes(from, to));
-    }
-
-    private static String writeRun(String day, int kilometres, int heartRate) {
-        return """
-                <Workout workoutActivityType="HKWorkoutActivityTypeRunning" totalDistance="%d" totalDistanceUnit="km"
-                 totalEnergyBurned="300.5" totalEnergyBurnedUnit="kcal"%s>
-                <WorkoutStatistics type="HKQuantityTypeIdentifierHeartRate" average="%d" unit="count/min"/>
-                </Workout>
-                """.formatted(kilometres, writeTimes(day + " 08", day + " 09"), heartRate);
-    }
-
-    private static String writeTimes(String fromHour, String toHour) {
-        return " sourceName=\"Watch\" startDate=\"2019-%s:00:00 +0200\" endDate=\"2019-%s:00:00 +0200\""
-                .formatted(fromHour, toHour);
     }
 }

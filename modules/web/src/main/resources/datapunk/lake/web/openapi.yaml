@@ -1454,12 +1454,17 @@ paths:
         - {name: track, in: query, description: 'For `plays`.', schema: {type: string}}
         - {name: weekdays, in: query, description: 'Comma-separated days, such as `saturday,sunday`.', schema: {type: string}}
         - {name: kind, in: query, description: 'For `health`, a series of `/api/vitals`. For `sleep`, one of `deep_sleep`, `rem_sleep`, `light_sleep` and `awake`. For `watches`, `film` or `episode`. For `visits` and `days`, a kind of place such as `museum`.', schema: {type: string}}
-        - {name: title, in: query, description: 'Words of a title or series, for `watches`, `events`, `searches`, `pages` and `notes`.', schema: {type: string}}
+        - {name: title, in: query, description: 'Words of a title or series, for `watches`, `events`, `searches`, `pages`, `notes`, `trips` and `workouts`.', schema: {type: string}}
         - {name: hours, in: query, description: 'Local times such as `15:00-18:00`, without the end. They may cross midnight, or end at `24:00`.', schema: {type: string}}
         - {name: min, in: query, description: 'The smallest amount that counts, in the base unit of `bounded`.', schema: {type: number}}
         - {name: max, in: query, description: 'The largest amount that counts, in the base unit of `bounded`.', schema: {type: number}}
         - {name: bounded, in: query, description: 'The measure that `min` and `max` apply to. `count` limits the number of records per day. With `operation=count`, `measure=days` and `by=day`, the total of each day is limited.', schema: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}}
         - {name: without, in: query, description: 'Whether to count the days that have no matching record.', schema: {type: boolean, default: false}}
+        - {name: related, in: query, description: 'A JSON object with the parameters of a second question, such as `{"subject":"workouts","sport":"run"}`. Its records are the anchors: one for `first`, `last`, `next`, `largest` and `smallest`, and all for the default `list`.', schema: {type: string}}
+        - {name: relation, in: query, description: 'How the records of the question lie relative to an anchor. `since` begins with its first day. It is required with `related`.', schema: {type: string, enum: [during, same-day, before, after, since]}}
+        - {name: related_days, in: query, description: 'A day such as `1` or a range such as `1-7`, counted from each anchor, for `before` and `after`; `0` is the rest of its own day. For `same-day`, they count from its first day, and may be `last`.', schema: {type: string}}
+        - {name: related_unique, in: query, description: Whether several anchors are offered as candidates instead of being used together., schema: {type: boolean, default: false}}
+        - {name: related_start, in: query, description: Chooses the anchor that begins at this time., schema: {type: string, format: date-time}}
         - {name: sides, in: query, description: 'For `compare`, a JSON list of two to four objects with the parameters that differ, such as `[{"mode":"cycle"},{"mode":"car"}]`. The operation of a side is `total` unless it names `count` or `average`.', schema: {type: string}}
         - {name: zone, in: query, description: The time zone of today and of days without a known location., schema: {type: string, default: UTC}}
         - {name: offset, in: query, description: The number of rows to skip., schema: {type: integer, minimum: 0, default: 0}}
@@ -9401,6 +9406,14 @@ components:
         max: {type: number}
         bounded: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}
         without: {type: boolean}
+        related:
+          type: object
+          description: The question that finds the anchors, which has neither `related` nor `sides`. As a parameter, it is JSON.
+          additionalProperties: true
+        relation: {type: string, enum: [during, same-day, before, after, since]}
+        related_days: {type: string}
+        related_unique: {type: boolean}
+        related_start: {type: string, format: date-time}
         sides:
           type: array
           description: For `compare`, the fields in which each side differs from this question. As a parameter, it is JSON.
@@ -9430,11 +9443,22 @@ components:
               - {$ref: '#/components/schemas/AnswerRecordRow'}
         total_rows: {type: integer, description: 'The number of rows on all pages.'}
         evidence: {type: array, items: {$ref: '#/components/schemas/AnswerEvidence'}, description: Up to ten records behind the answer.}
+        anchor: {$ref: '#/components/schemas/AnswerAnchor'}
         days_without_data: {type: integer, description: 'The days of the period, between the first and last record, without location, steps or sleep.'}
         records_without_value: {type: integer, description: 'The matching records that lack the measure, such as a workout without a distance.'}
         data_from: {type: string, format: date, description: 'The first day with data, if the period begins earlier.'}
         data_to: {type: string, format: date, description: 'The last day with data, if the period and today are both later.'}
         from_photos: {type: integer, description: The days that count although only photos tell where you were. Absent if there are none.}
+    AnswerAnchor:
+      type: object
+      description: The records that the related query has found.
+      required: [date, last_date, count]
+      properties:
+        name: {type: string, description: 'Their place, person or title, if they all have the same.'}
+        date: {type: string, format: date, description: The first day of the first.}
+        last_date: {type: string, format: date, description: The last day of the last.}
+        id: {type: string, description: The ID of a single one that is a search result.}
+        count: {type: integer}
     AnswerGroupRow:
       type: object
       required: [name, value]
@@ -9477,16 +9501,17 @@ components:
       properties:
         reason:
           type: string
-          enum: [ambiguous, no-data, no-match, indexing, late]
-          description: '`late` means that the search did not wait for the answer. `/api/answers` waits longer.'
+          enum: [ambiguous, no-data, no-match, indexing, late, no-anchor]
+          description: '`no-anchor` means that the related query finds no record. `late` means that the search did not wait for the answer. `/api/answers` waits longer.'
         interpretation: {$ref: '#/components/schemas/HistoryQuery'}
-        candidates: {type: array, items: {$ref: '#/components/schemas/AnswerCandidate'}, description: Up to ten meanings of an ambiguous name.}
+        candidates: {type: array, items: {$ref: '#/components/schemas/AnswerCandidate'}, description: 'Up to ten meanings of an ambiguous name, or the latest ten anchors.'}
     AnswerCandidate:
       type: object
       required: [name, interpretation]
       properties:
         name: {type: string}
-        detail: {type: string, description: A town or address that tells it apart.}
+        detail: {type: string, description: 'A town or address that tells a name apart, or the local time at which an anchor starts.'}
+        date: {type: string, format: date, description: The first day of an anchor.}
         interpretation: {$ref: '#/components/schemas/HistoryQuery'}
     SuggestedQuestions:
       type: object

@@ -1,5 +1,6 @@
 package datapunk.lake.web;
 
+import datapunk.lake.bus.search.HistoryQuery;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -85,11 +86,17 @@ public enum Samples {
         return container.equals(Set.class) ? Set.copyOf(elements) : elements;
     }
 
-    /** A list of the record's own type, such as the sides of a comparison, stays empty so that the sample ends. */
-    private static boolean isRecursive(RecordComponent part) {
-        return part.getGenericType() instanceof ParameterizedType list
-                && list.getRawType().equals(List.class)
-                && list.getActualTypeArguments()[0].equals(part.getDeclaringRecord());
+    /** The sides of a comparison and a related query stay empty, so that the sample of a question ends. */
+    private Object createPart(RecordComponent part) {
+        if (part.getDeclaringRecord().equals(HistoryQuery.class)) {
+            if (part.getName().equals("sides")) {
+                return List.of();
+            }
+            if (part.getName().equals("relation")) {
+                return Optional.empty();
+            }
+        }
+        return create(part.getGenericType(), part.getName());
     }
 
     private Object createRecord(Class<?> type) {
@@ -97,9 +104,7 @@ public enum Samples {
         try {
             return type.getConstructor(
                             parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
-                    .newInstance(parts.stream()
-                            .map(part -> isRecursive(part) ? List.of() : create(part.getGenericType(), part.getName()))
-                            .toArray());
+                    .newInstance(parts.stream().map(this::createPart).toArray());
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("Cannot create a sample of " + type + ".", e);
         }

@@ -7,6 +7,7 @@ import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +107,7 @@ public final class AnswersApi {
 
     /** Why there is no answer. */
     public enum Reason {
-        /** Several people, places or artists have the name. */
+        /** Several people, places or artists have the name, or several records could be the anchor. */
         AMBIGUOUS,
         /** The period has no data for the subject. */
         NO_DATA,
@@ -115,10 +116,30 @@ public final class AnswersApi {
         /** The search index does not have the latest changes yet. */
         INDEXING,
         /** The search did not wait for the answer. {@link AnswersApi#COMPUTE} waits longer. */
-        LATE
+        LATE,
+        /** The related query finds no record. */
+        NO_ANCHOR
     }
 
-    /** One meaning of an ambiguous name, with a town or address that tells it apart, and the question about it. */
+    /**
+     * One meaning of an ambiguous name or anchor, and the question about it.
+     *
+     * @param detail a town or address that tells a name apart, or the local time at which an anchor starts
+     * @param date the first day of an anchor
+     */
     public record Candidate(
-            String name, @JsonField(omitEmpty = true) String detail, HistoryQuery interpretation) {}
+            String name,
+            @JsonField(omitEmpty = true) String detail,
+            @JsonField(omitEmpty = true) Optional<LocalDate> date,
+            HistoryQuery interpretation) {
+        /** One meaning of a name. */
+        public Candidate(String name, String detail, HistoryQuery interpretation) {
+            this(name, detail, Optional.empty(), interpretation);
+        }
+
+        /** The same with another question. */
+        public Candidate with(HistoryQuery other) {
+            return new Candidate(name, detail, date, other);
+        }
+    }
 }

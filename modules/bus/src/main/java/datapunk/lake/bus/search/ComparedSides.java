@@ -32,6 +32,10 @@ public final class ComparedSides {
         for (HistoryQuery side : sides) {
             shared.entrySet().retainAll(writeFields(side).entrySet());
         }
+        if (sides.stream().map(HistoryQuery::relation).distinct().count() > 1) {
+            // A part of a relation is no valid question.
+            shared.keySet().removeAll(HistoryQueryReader.RELATION_NAMES);
+        }
         shared.put(OPERATION, RecordJson.toCode(Operation.TOTAL));
         shared.put("subject", RecordJson.toCode(sides.getFirst().subject()));
         HistoryQuery base = new HistoryQueryReader(
@@ -51,6 +55,7 @@ public final class ComparedSides {
                 base.time(),
                 base.conditions(),
                 base.limits(),
+                base.relation(),
                 sides);
     }
 

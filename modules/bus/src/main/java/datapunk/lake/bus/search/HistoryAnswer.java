@@ -29,7 +29,28 @@ public record HistoryAnswer(
         @JsonField(omitEmpty = true) List<Row> rows,
         @JsonField(value = "total_rows", omitEmpty = true) OptionalInt totalRows,
         List<Evidence> evidence,
+        @JsonField(omitEmpty = true) Optional<Anchor> anchor,
         @JsonField(inline = true) Gaps gaps) {
+
+    /**
+     * The records that the related query has found.
+     *
+     * @param name their place, person or title, if they all have the same
+     * @param date the first day of the first
+     * @param lastDate the last day of the last
+     * @param id of a single one that is a search result
+     */
+    public record Anchor(
+            @JsonField(omitEmpty = true) String name,
+            LocalDate date,
+            @JsonField("last_date") LocalDate lastDate,
+            @JsonField(omitEmpty = true) String id,
+            int count) {}
+
+    /** The same answer to another form of its question, with the anchor that was found for it. */
+    public HistoryAnswer with(HistoryQuery question, Optional<Anchor> found) {
+        return new HistoryAnswer(question, value, unit, date, name, ties, rows, totalRows, evidence, found, gaps);
+    }
 
     /** A row of a table. */
     public sealed interface Row {}

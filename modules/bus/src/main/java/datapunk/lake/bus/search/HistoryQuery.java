@@ -27,10 +27,26 @@ public record HistoryQuery(
         @JsonField(omitEmpty = true) Optional<String> time,
         @JsonField(inline = true) HistoryConditions conditions,
         @JsonField(inline = true) HistoryLimits limits,
+        @JsonField(inline = true, omitEmpty = true) Optional<HistoryRelation> relation,
         @JsonField(hidden = true) List<HistoryQuery> sides) {
 
     public HistoryQuery {
         sides = List.copyOf(sides);
+    }
+
+    /** A question without a related query. */
+    public HistoryQuery(
+            Operation operation,
+            Subject subject,
+            Optional<Measure> measure,
+            Optional<Grouping> by,
+            Optional<LocalDate> from,
+            Optional<LocalDate> to,
+            Optional<String> time,
+            HistoryConditions conditions,
+            HistoryLimits limits,
+            List<HistoryQuery> sides) {
+        this(operation, subject, measure, by, from, to, time, conditions, limits, Optional.empty(), sides);
     }
 
     /** What is computed. */
@@ -149,17 +165,30 @@ public record HistoryQuery(
 
     /** The same question with other conditions. */
     public HistoryQuery with(HistoryConditions others) {
-        return new HistoryQuery(operation, subject, measure, by, from, to, time, others, limits, sides);
+        return new HistoryQuery(operation, subject, measure, by, from, to, time, others, limits, relation, sides);
     }
 
     /** The same question with another operation, measure and grouping. */
     public HistoryQuery with(Operation other, Optional<Measure> otherMeasure, Optional<Grouping> otherGrouping) {
-        return new HistoryQuery(other, subject, otherMeasure, otherGrouping, from, to, time, conditions, limits, sides);
+        return new HistoryQuery(
+                other, subject, otherMeasure, otherGrouping, from, to, time, conditions, limits, relation, sides);
     }
 
     /** The same question with other limits. */
     public HistoryQuery with(HistoryLimits others) {
-        return new HistoryQuery(operation, subject, measure, by, from, to, time, conditions, others, sides);
+        return new HistoryQuery(operation, subject, measure, by, from, to, time, conditions, others, relation, sides);
+    }
+
+    /** The same question with another related query. */
+    public HistoryQuery with(HistoryRelation other) {
+        return new HistoryQuery(
+                operation, subject, measure, by, from, to, time, conditions, limits, Optional.of(other), sides);
+    }
+
+    /** The same question about other days. */
+    public HistoryQuery withPeriod(Optional<LocalDate> first, Optional<LocalDate> last) {
+        return new HistoryQuery(
+                operation, subject, measure, by, first, last, time, conditions, limits, relation, sides);
     }
 
     /** Lists for each side the fields in which it differs from this question. */

@@ -12,11 +12,13 @@ import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -56,14 +58,23 @@ public final class HistoryQueryReader {
             "max",
             "bounded",
             "without",
+            "related",
+            "relation",
+            "related_days",
+            "related_unique",
+            "related_start",
             "sides");
+
+    /** The fields of a {@link HistoryRelation}. */
+    static final List<String> RELATION_NAMES =
+            NAMES.stream().filter(name -> name.startsWith("relat")).toList();
 
     private static final int LONGEST_VALUE = 300;
     private static final String CLOCK = "([01]\\d|2[0-3]):[0-5]\\d";
 
     private final Function<String, Optional<String>> values;
 
-    /** Takes the text of each name from a function. Weekdays are separated by commas, and sides are JSON. */
+    /** Takes the text of each name from a function. Weekdays are separated by commas, and sides and the related query are JSON. */
     public HistoryQueryReader(Function<String, Optional<String>> values) {
         this.values = values;
     }
@@ -71,6 +82,13 @@ public final class HistoryQueryReader {
     /** Lists the accepted values of an enum. */
     public static List<String> listCodes(Class<? extends Enum<?>> type) {
         return Stream.of(type.getEnumConstants()).map(RecordJson::toCode).toList();
+    }
+
+    /** Lists the accepted values of {@code relation}. */
+    public static List<String> listRelations() {
+        return listCodes(HistoryRelation.Kind.class).stream()
+                .map(code -> code.replace('_', '-'))
+                .toList();
     }
 
     /** Reads the question; fault {@code parameter-malformed}. */
@@ -94,6 +112,7 @@ public final class HistoryQueryReader {
                 time,
                 readConditions(),
                 readLimits(),
+                readRelation(),
                 List.of());
         Optional<String> sides = values.apply("sides");
         if (sides.isPresent() != (query.operation() == Operation.COMPARE)) {
@@ -104,6 +123,9 @@ public final class HistoryQueryReader {
 
     /** Returns the parameter that stands for the value of a JSON field. A list of codes is joined by commas. */
     public static String toParameter(Object value) {
+        if (value instanceof JsonObject || value instanceof Map) {
+            return Json.encode(value);
+        }
         List<?> list = switch (value) {
             case JsonArray array -> array.getList();
             case List<?> elements -> elements;
@@ -150,6 +172,57 @@ public final class HistoryQueryReader {
                 .read();
     }
 
+    private Optional<HistoryRelation> readRelation() {
+        Optional<String> related = values.apply("related");
+        if (related.isEmpty()) {
+            for (String name : RELATION_NAMES) {
+                if (values.apply(name).isPresent()) {
+                    throw refuse(name, "needs the parameter related.");
+                }
+            }
+            return Optional.empty();
+        }
+        int kind = listRelations().indexOf(readText("relation"));
+        if (kind < 0) {
+            throw refuse("relation", "must be one of: " + String.join(", ", listRelations()) + ".");
+        }
+        Optional<String> days = values.apply("related_days");
+        if (days.isPresent() && !days.get().matches("0|last|[1-9]\\d{0,2}(-[1-9]\\d{0,2})?")) {
+            throw refuse("related_days", "must be a day such as 1, a range such as 1-7, 0 or last.");
+        }
+        return Optional.of(new HistoryRelation(
+                readRelated(related.get()),
+                HistoryRelation.Kind.values()[kind],
+                days,
+                readFlag("related_unique"),
+                readInstant("related_start")));
+    }
+
+    private static HistoryQuery readRelated(String json) {
+        String form = "must be a JSON object with the parameters of a question that has neither related nor sides,"
+                + " such as {\"subject\":\"workouts\",\"sport\":\"run\"}.";
+        JsonObject fields;
+        try {
+            if (!(Json.decodeValue(json) instanceof JsonObject object)) {
+                throw refuse("related", form);
+            }
+            fields = object;
+        } catch (DecodeException _) {
+            throw refuse("related", form);
+        }
+        if (!fields.containsKey("subject")
+                || fields.fieldNames().stream()
+                        .anyMatch(name ->
+                                !NAMES.contains(name) || RELATION_NAMES.contains(name) || name.equals("sides"))) {
+            throw refuse("related", form);
+        }
+        JsonObject complete =
+                JsonObject.of("operation", RecordJson.toCode(Operation.LIST)).mergeIn(fields);
+        return new HistoryQueryReader(
+                        name -> Optional.ofNullable(complete.getValue(name)).map(HistoryQueryReader::toParameter))
+                .read();
+    }
+
     private HistoryLimits readLimits() {
         Optional<String> hours = values.apply("hours");
         if (hours.isPresent() && !hours.get().matches("(" + CLOCK + ")-(?!\\1)(" + CLOCK + "|24:00)")) {
@@ -162,11 +235,23 @@ public final class HistoryQueryReader {
                 && max.get().doubleValue() < min.get().doubleValue()) {
             throw refuse("max", "must not be less than min.");
         }
-        String without = values.apply("without").orElse("false");
-        if (!without.matches("true|false")) {
-            throw refuse("without", "must be true or false.");
+        return new HistoryLimits(hours, min, max, readCode("bounded", Measure.class), readFlag("without"));
+    }
+
+    private boolean readFlag(String name) {
+        String text = values.apply(name).orElse("false");
+        if (!text.matches("true|false")) {
+            throw refuse(name, "must be true or false.");
         }
-        return new HistoryLimits(hours, min, max, readCode("bounded", Measure.class), Boolean.parseBoolean(without));
+        return Boolean.parseBoolean(text);
+    }
+
+    private Optional<Instant> readInstant(String name) {
+        try {
+            return values.apply(name).map(text -> Instant.parse(text.matches("\\d{4}-.*") ? text : ""));
+        } catch (DateTimeException _) {
+            throw refuse(name, "must be a time such as 2022-06-10T14:30:00Z.");
+        }
     }
 
     private Optional<Number> readNumber(String name) {

@@ -34,14 +34,14 @@ public final class AnswerTool {
             at that time
             - days (spent somewhere): days, nights; kind of place
             - countries: only the operations count and rank
-            - trips: count, nights, days
+            - trips: count, nights, days; title
             - homes: days, count, duration; first and last give the day of moving in
             - moves: count, distance, duration; mode (a flight is plane), direction to or from the place; by mode
             - contact: count, duration of calls; person, channel, service, direction sent or received; by person
             - encounters (seeing a person, from past appointments and photos): count; person; by person
             - events (appointments): count, duration; title, person; by title or person; next
             - birthdays: person; next
-            - workouts: count, distance, duration, heart_rate, energy, elevation; sport; by sport
+            - workouts: count, distance, duration, heart_rate, energy, elevation; sport, title; by sport
             - steps: count
             - sleep: duration; kind for one phase
             - health: value; kind is required
@@ -54,10 +54,11 @@ public final class AnswerTool {
             Most take place, weekdays, from, to, hours, min, max, without, the measure days, and by hour, day, week, \
             month, year, weekday, place, town or country. For example, days in each country are operation=rank \
             subject=days by=country, the longest run is operation=largest subject=workouts sport=run measure=distance, \
-            and days with over 12000 steps are operation=count subject=steps measure=days min=12001. Days are local to \
+            and days with over 12000 steps are operation=count subject=steps measure=days min=12001. The average steps on days with a \
+            run are operation=average subject=steps relation=same-day related={"subject":"workouts","sport":"run"}. Days are local to \
             where the user was. The unit m is metres and s is seconds. Tell the user about days_without_data, \
             records_without_value, ties (others with the winning value) and from_photos (days known only from photos). \
-            A result with unanswered is not zero; if a name is ambiguous, call again with a candidate's interpretation.""";
+            A result with unanswered is not zero; if a name or anchor is ambiguous, call again with a candidate's interpretation.""";
 
     /** The tool. */
     public static final Tool TOOL = new Tool(
@@ -86,6 +87,7 @@ public final class AnswerTool {
                 .text("time", "The local time as HH:mm, for at.");
         addConditions(schema);
         addLimits(schema);
+        addRelation(schema);
         return schema.objects(
                         "sides",
                         2,
@@ -133,6 +135,24 @@ public final class AnswerTool {
                                 + " steps or number of records. With operation=count measure=days by=day, they limit"
                                 + " each day's total.")
                 .flag("without", "With count, counts the days that have no matching record.");
+    }
+
+    private static void addRelation(InputSchema schema) {
+        schema.object(
+                        "related",
+                        "Limits the question to the time of other records, the anchors. It has the arguments of a"
+                                + " question, such as {\"subject\":\"workouts\",\"sport\":\"run\"}. All its records count,"
+                                + " or one with the operation first, last, next, largest or smallest.")
+                .choice(
+                        "relation",
+                        HistoryQueryReader.listRelations(),
+                        "How the records lie relative to an anchor. since includes its first day.")
+                .text(
+                        "related_days",
+                        "A day such as 1 or a range such as 1-7, counted from each anchor, for before and after; 0 is"
+                                + " the rest of its own day. For same-day, they count from its first day, or are last.")
+                .flag("related_unique", "Whether several anchors are returned as candidates instead of used together.")
+                .text("related_start", "The start of the chosen anchor, from a candidate.");
     }
 
     private static JsonObject answer(LakeView view, Arguments arguments) {

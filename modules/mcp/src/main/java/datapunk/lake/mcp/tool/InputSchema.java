@@ -35,6 +35,10 @@ public final class InputSchema {
                         "type", "array", "items", JsonObject.of("type", "object"), "minItems", min, "maxItems", max));
     }
 
+    InputSchema object(String name, String description) {
+        return add(name, description, JsonObject.of("type", "object"));
+    }
+
     InputSchema choice(String name, List<String> values, String description) {
         return add(name, description, oneOf(values));
     }

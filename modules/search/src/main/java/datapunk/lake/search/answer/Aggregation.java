@@ -139,6 +139,27 @@ final class Aggregation {
         return withoutValue > 0 && total.records() == 0 && query.operation() != Operation.LIST;
     }
 
+    /** Lists the first or last record, or the largest or smallest with those that have the same amount. */
+    List<Fact> listWinners() {
+        return kept.stream()
+                .filter(fact -> !seeksExtreme() || !Double.isNaN(fact.measure(measure)))
+                .sorted(order)
+                .limit(ties + 1L)
+                .toList();
+    }
+
+    /** Lists the days with the largest or smallest sum. */
+    List<LocalDate> listWinningDays(FactScan scan) throws IOException {
+        if (query.operation() == Operation.SMALLEST) {
+            groups.selectComparable(scan);
+        }
+        List<GroupRow> days = groups.rank().stream().map(RankedGroup::row).toList();
+        return days.stream()
+                .takeWhile(day -> day.value().equals(days.getFirst().value()))
+                .map(day -> LocalDate.parse(day.name()))
+                .toList();
+    }
+
     /** Returns the answer, unless the operation needs a record and none matches. */
     Optional<HistoryAnswer> finish(FactScan scan) throws IOException {
         boolean isGrouped = query.by().isPresent() && !SubjectRules.limitsDailyTotal(query);

@@ -61,7 +61,8 @@ final class AnswerDraft {
     }
 
     HistoryAnswer build(HistoryQuery query, Gaps gaps) {
-        return new HistoryAnswer(query, value, unit, date, name, omitZero(ties), rows, totalRows, evidence, gaps);
+        return new HistoryAnswer(
+                query, value, unit, date, name, omitZero(ties), rows, totalRows, evidence, Optional.empty(), gaps);
     }
 
     private static OptionalInt omitZero(long count) {

@@ -9,12 +9,14 @@ import datapunk.lake.bus.search.HistoryAnswer;
 import datapunk.lake.bus.search.HistoryConditions;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryRelation;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.FactScan;
 import datapunk.lake.search.subject.IndexedSubjects;
 import datapunk.lake.search.subject.PlaceCondition;
 import datapunk.lake.search.subject.RecordNames;
+import datapunk.lake.search.subject.RelatedTimes;
 import datapunk.lake.search.subject.SubjectRules;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -23,13 +25,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers the questions of one request. Calls block. */
 public final class AnswerEngine {
-    private static final int MAX_CANDIDATES = 10;
+    /** The most choices for an ambiguous name or anchor. */
+    static final int MAX_CANDIDATES = 10;
 
     private final CallerData data;
     private final NameResolver names;
+
+    /** The question for each meaning of its names. If there is only one, it is about this place. */
+    record Meanings(List<AnswersApi.Candidate> candidates, PlaceCondition place) {
+        boolean isAmbiguous() {
+            return candidates.size() > 1;
+        }
+
+        HistoryQuery query() {
+            return candidates.getFirst().interpretation();
+        }
+    }
 
     /** An engine for one caller's data. */
     public AnswerEngine(CallerData data) {
@@ -45,7 +60,7 @@ public final class AnswerEngine {
     public HistoryQuery admit(HistoryQuery given) {
         HistoryQuery query = QueryValidator.complete(given);
         Set<KindGroup> needed = EnumSet.noneOf(KindGroup.class);
-        for (HistoryQuery side : query.sides().isEmpty() ? List.of(query) : query.sides()) {
+        for (HistoryQuery side : listParts(query)) {
             needed.addAll(
                     IndexedSubjects.contains(side.subject())
                             ? IndexedSubjects.listGroups(side)
@@ -73,11 +88,31 @@ public final class AnswerEngine {
         if (query.operation() == Operation.COMPARE) {
             return new SideComparison(this, query).answer(offset, limit);
         }
-        HistoryConditions conditions = query.conditions();
-        if (IndexedSubjects.contains(query.subject())
+        if (listParts(query).stream().anyMatch(part -> IndexedSubjects.contains(part.subject()))
                 && !data.openIndex().snapshot().isCurrent()) {
             return decline(Reason.INDEXING, query);
         }
+        Meanings meanings = resolve(query);
+        if (meanings.isAmbiguous()) {
+            return offerChoice(query, meanings.candidates());
+        }
+        return query.relation().isPresent()
+                ? answerRelated(meanings, offset, limit)
+                : compute(meanings.query(), meanings.place(), Optional.empty(), offset, limit);
+    }
+
+    /** Lists a question or its sides, and their related queries. */
+    private static List<HistoryQuery> listParts(HistoryQuery query) {
+        return (query.sides().isEmpty() ? List.of(query) : query.sides())
+                .stream()
+                        .flatMap(side ->
+                                Stream.concat(Stream.of(side), side.relation().map(HistoryRelation::related).stream()))
+                        .toList();
+    }
+
+    /** Finds what the names of a question can mean; fault {@code name-unknown}. */
+    Meanings resolve(HistoryQuery query) throws IOException {
+        HistoryConditions conditions = query.conditions();
         List<AnswersApi.Candidate> candidates = names.resolve(query);
         PlaceCondition place = PlaceCondition.ANYWHERE;
         if (candidates.size() == 1 && conditions.hasPlace()) {
@@ -92,15 +127,45 @@ public final class AnswerEngine {
         } else if (!conditions.hasPlace()) {
             QueryValidator.checkPlace(query, place);
         }
-        if (candidates.size() > 1) {
-            var some = candidates.stream().limit(MAX_CANDIDATES).toList();
-            return new Outcome(Optional.empty(), Optional.of(new Unanswered(Reason.AMBIGUOUS, query, some)));
-        }
-        if (SubjectRules.hasKindOfPlace(query)) {
+        if (candidates.size() == 1 && SubjectRules.hasKindOfPlace(query)) {
             var places = NameResolver.requireKnown(new PlaceNames(data).findByKind(conditions.kind()), "kind of place");
             place = place.intersect(places.getFirst().condition());
         }
-        return compute(candidates.getFirst().interpretation(), place, offset, limit);
+        return new Meanings(candidates, place);
+    }
+
+    /** The question is computed for the period of its anchors, but keeps its own as its interpretation. */
+    private Outcome answerRelated(Meanings main, int offset, OptionalInt limit) throws IOException {
+        HistoryRelation relation = main.query().relation().orElseThrow();
+        Meanings related = resolve(relation.related());
+        if (related.isAmbiguous()) {
+            return offerChoice(
+                    main.query(),
+                    related.candidates().stream()
+                            .map(one -> one.with(main.query().with(relation.with(one.interpretation()))))
+                            .toList());
+        }
+        HistoryQuery query = main.query().with(relation.with(related.query()));
+        var anchors = new AnchorSearch(data, query);
+        if (!anchors.run(related.place())) {
+            return decline(Reason.NO_ANCHOR, query);
+        }
+        if (anchors.isAmbiguous()) {
+            return offerChoice(query, anchors.listCandidates());
+        }
+        HistoryQuery narrowed = anchors.times().narrowQuery();
+        QueryValidator.checkPeriod(narrowed, true);
+        Outcome outcome = compute(narrowed, main.place(), Optional.of(anchors.times()), offset, limit);
+        return outcome.answer().isEmpty()
+                ? decline(outcome.unanswered().orElseThrow().reason(), query)
+                : new Outcome(
+                        Optional.of(outcome.answer().get().with(query, Optional.of(anchors.describe()))),
+                        Optional.empty());
+    }
+
+    private static Outcome offerChoice(HistoryQuery query, List<AnswersApi.Candidate> candidates) {
+        var some = candidates.stream().limit(MAX_CANDIDATES).toList();
+        return new Outcome(Optional.empty(), Optional.of(new Unanswered(Reason.AMBIGUOUS, query, some)));
     }
 
     /** Says why a question has no answer. */
@@ -108,10 +173,11 @@ public final class AnswerEngine {
         return new Outcome(Optional.empty(), Optional.of(new Unanswered(reason, query, List.of())));
     }
 
-    private Outcome compute(HistoryQuery query, PlaceCondition place, int offset, OptionalInt limit)
+    private Outcome compute(
+            HistoryQuery query, PlaceCondition place, Optional<RelatedTimes> related, int offset, OptionalInt limit)
             throws IOException {
         var aggregation = new Aggregation(query, offset, limit);
-        var scan = new FactScan(data, query, place, aggregation::add);
+        var scan = new FactScan(data, query, place, related, aggregation::add);
         if (!scan.run() || aggregation.lacksValues()) {
             return decline(Reason.NO_DATA, query);
         }

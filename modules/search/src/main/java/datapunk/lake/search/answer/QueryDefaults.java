@@ -22,10 +22,13 @@ final class QueryDefaults {
                 given.measure().or(() -> chooseMeasure(given)),
                 chooseGrouping(given),
                 given.from(),
-                given.operation() == Operation.AT ? given.to().or(given::from) : given.to(),
+                given.operation() == Operation.AT && given.relation().isEmpty()
+                        ? given.to().or(given::from)
+                        : given.to(),
                 given.time(),
                 given.conditions(),
                 chooseLimits(given),
+                given.relation(),
                 given.sides());
     }
 

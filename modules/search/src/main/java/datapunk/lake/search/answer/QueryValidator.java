@@ -40,16 +40,19 @@ final class QueryValidator {
         }
         require(given.sides().isEmpty(), "`sides` applies only to the operation `compare`.");
         HistoryQuery query = QueryDefaults.fillIn(given);
-        checkPeriod(query);
+        checkPeriod(query, false);
         checkSubject(query);
         IndexedSubjects.checkConditions(query);
         LimitValidator.check(query);
         checkOperation(query);
         checkQuantity(query);
-        return query;
+        return query.relation()
+                .map(relation -> RelationValidator.complete(query, relation))
+                .orElse(query);
     }
 
-    private static void checkPeriod(HistoryQuery query) {
+    /** Checks the period as it was given, or as the anchors have narrowed it. */
+    static void checkPeriod(HistoryQuery query, boolean isNarrowed) {
         require(
                 Stream.of(query.from(), query.to())
                         .flatMap(Optional::stream)
@@ -60,10 +63,14 @@ final class QueryValidator {
                 + 1;
         require(days > 0, "`to` must not be before `from`.");
         boolean isAt = query.operation() == Operation.AT;
-        require(!isAt || days <= MAX_DAYS_AT, "`at` needs `from`, and covers at most " + MAX_DAYS_AT + " days.");
+        // The anchors may shorten the period, which is then checked again.
+        boolean isOpen = query.relation().isPresent() && !isNarrowed;
+        require(
+                !isAt || isOpen || days <= MAX_DAYS_AT,
+                "`at` needs `from`, and covers at most " + MAX_DAYS_AT + " days.");
         query.time()
                 .ifPresent(time -> require(
-                        isAt && days == 1 && time.matches("([01]\\d|2[0-3]):[0-5]\\d"),
+                        isAt && (isOpen || days == 1) && time.matches("([01]\\d|2[0-3]):[0-5]\\d"),
                         "`time` must be like 14:30, and needs the operation `at` and one day."));
     }
 

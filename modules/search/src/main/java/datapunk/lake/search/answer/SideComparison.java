@@ -126,10 +126,15 @@ final class SideComparison {
                 .setUnit(answers.getFirst().unit())
                 .setRows(rows, answers.size())
                 .build(join(sides), joinGaps(answers));
-        return new Outcome(Optional.of(answer), Optional.empty());
+        boolean hasOneAnchor =
+                answers.stream().map(HistoryAnswer::anchor).distinct().count() == 1;
+        return new Outcome(
+                Optional.of(answer.with(
+                        answer.interpretation(), answers.getFirst().anchor().filter(_ -> hasOneAnchor))),
+                Optional.empty());
     }
 
-    /** A candidate is the whole comparison. It settles the name for every side with the same conditions. */
+    /** A candidate is the whole comparison. It settles the name or anchor for every side that has the same. */
     private Outcome decline(HistoryQuery side, Unanswered reason) {
         List<Candidate> candidates = new ArrayList<>();
         for (Candidate candidate : reason.candidates()) {
@@ -137,8 +142,14 @@ final class SideComparison {
                     .map(one -> one.conditions().equals(side.conditions())
                             ? one.with(candidate.interpretation().conditions())
                             : one)
+                    .map(one -> candidate
+                            .interpretation()
+                            .relation()
+                            .filter(_ -> one.relation().equals(side.relation()))
+                            .map(one::with)
+                            .orElse(one))
                     .toList();
-            candidates.add(new Candidate(candidate.name(), candidate.detail(), ComparedSides.compare(sides)));
+            candidates.add(candidate.with(ComparedSides.compare(sides)));
         }
         return new Outcome(Optional.empty(), Optional.of(new Unanswered(reason.reason(), query, candidates)));
     }

@@ -2,6 +2,7 @@ package datapunk.lake.search.answer;
 
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.HistoryRelation;
 import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -40,6 +41,10 @@ final class SideNames {
         Stream.of("direction", "hours").forEach(field -> addDifference(parts, side, one -> read(one, field)));
         addDifference(parts, side, SideNames::describePeriod);
         addDifference(parts, side, one -> describeWeekdays(one.conditions().weekdays()));
+        addDifference(
+                parts,
+                side,
+                one -> one.relation().map(SideNames::describeRelation).orElse(""));
         if (parts.isEmpty()) {
             Stream.of("operation", "measure").forEach(field -> addDifference(parts, side, one -> read(one, field)));
             LABELLED_FIELDS.forEach(field -> addDifference(
@@ -68,6 +73,23 @@ final class SideNames {
     private static String read(HistoryQuery side, String field) {
         JsonObject json = RecordJson.write(side);
         return String.valueOf(json.getValue(field, ""));
+    }
+
+    /** Returns a text such as {@code same-day without workouts run} or {@code after trips Japan}. */
+    private static String describeRelation(HistoryRelation relation) {
+        HistoryQuery related = relation.related();
+        return Stream.of(
+                        Stream.of(
+                                RecordJson.write(relation).getString("relation"),
+                                relation.days().orElse("")),
+                        Stream.of(related.limits().without() ? "without" : "", read(related, "subject")),
+                        RECORD_FIELDS.stream().map(field -> read(related, field)),
+                        Stream.of("min", "max")
+                                .map(field -> read(related, field).isEmpty() ? "" : field + " " + read(related, field)),
+                        Stream.of(describePeriod(related)))
+                .flatMap(Function.identity())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     private static String describePeriod(HistoryQuery side) {

@@ -46,7 +46,7 @@ public final class DayCoverage {
         if (scan.rules.isDaily() || isEnclosed || hasReadAll) {
             return new DayCoverage(scan, scan.recorded);
         }
-        var whole = new FactScan(scan.data, everything, PlaceCondition.ANYWHERE, _ -> {});
+        var whole = new FactScan(scan.data, everything, PlaceCondition.ANYWHERE, Optional.empty(), _ -> {});
         whole.run();
         return new DayCoverage(scan, whole.recorded);
     }
@@ -55,7 +55,10 @@ public final class DayCoverage {
     List<LocalDate> listDays() {
         return first.isAfter(last)
                 ? List.of()
-                : first.datesUntil(last.plusDays(1)).filter(scan::isWanted).toList();
+                : first.datesUntil(last.plusDays(1))
+                        .filter(scan::isWanted)
+                        .filter(scan::isRelated)
+                        .toList();
     }
 
     /** Lists the same without the gaps of a subject that is recorded every day, such as location or steps. */

@@ -36,6 +36,7 @@ public final class FactScan {
     final RecordedDays recorded;
     final SubjectRules rules;
 
+    private final Optional<RelatedTimes> related;
     private final FactLimits limits;
     private final boolean isInner;
     private final Consumer<Fact> matches;
@@ -50,7 +51,13 @@ public final class FactScan {
     private boolean innerScanLacksValues;
 
     /** Reads the timeline for a valid question that the caller may ask. The facts come in any order. */
-    public FactScan(CallerData data, HistoryQuery query, PlaceCondition place, Consumer<Fact> matches) {
+    public FactScan(
+            CallerData data,
+            HistoryQuery query,
+            PlaceCondition place,
+            Optional<RelatedTimes> related,
+            Consumer<Fact> matches) {
+        this.related = related;
         this.data = data;
         this.query = query;
         this.place = place;
@@ -79,6 +86,7 @@ public final class FactScan {
         this.matches = matches;
         data = outer.data;
         place = outer.place;
+        related = outer.related;
         rules = outer.rules;
         around = outer.around;
         timeline = outer.timeline;
@@ -99,9 +107,21 @@ public final class FactScan {
         }
         rules.reader().read(this);
         hasLocation |= !timeline.recorded.select(query).isEmpty();
-        return !recorded.select(query).isEmpty()
-                && (hasLocation || !SubjectRules.needsLocation(query))
-                && !limits.lacksValues();
+        return hasData() && (hasLocation || !SubjectRules.needsLocation(query)) && !limits.lacksValues();
+    }
+
+    /** A short anchor without a run is a zero, and no gap, if there are workouts before and after it. */
+    private boolean hasData() throws IOException {
+        if (related.isEmpty()) {
+            return !recorded.select(query).isEmpty();
+        }
+        return recorded.select(query).stream().anyMatch(this::isRelated)
+                || (!rules.isDaily() && !DayCoverage.read(this).listDays().isEmpty());
+    }
+
+    /** Whether the anchors leave any part of a day. */
+    boolean isRelated(LocalDate day) {
+        return related.map(times -> times.includes(day)).orElse(true);
     }
 
     /** Runs another question about the same subject, period and place, as {@link #run} does. */
@@ -129,7 +149,7 @@ public final class FactScan {
         RecordedDays needed = rules.isDaily() || query.subject() == Subject.HOMES ? recorded : timeline.recorded;
         return (rules.isDaily() || SubjectRules.needsLocation(query))
                         && !needed.select(query).isEmpty()
-                ? needed.describeGaps(query, findToday(), recordsWithoutValue)
+                ? needed.describeGaps(query, findToday(), this::isRelated, recordsWithoutValue)
                 : new Gaps(0, recordsWithoutValue, Optional.empty(), Optional.empty());
     }
 
@@ -140,10 +160,15 @@ public final class FactScan {
         Stream<LocalDate> days = rules.isDaily()
                 ? known.stream()
                 : query.from()
-                        .orElse(known.first())
-                        .datesUntil(query.to().orElse(known.last()).plusDays(1))
+                        .or(() -> known.stream().findFirst())
+                        .orElse(today)
+                        .datesUntil(query.to()
+                                .or(() -> known.reversed().stream().findFirst())
+                                .orElse(today)
+                                .plusDays(1))
                         .takeWhile(day -> !day.isAfter(today));
-        return days.mapToDouble(day -> switch (unit) {
+        return days.filter(this::isRelated)
+                .mapToDouble(day -> switch (unit) {
                     case WEEK -> 1.0 / 7;
                     case MONTH -> 1.0 / day.lengthOfMonth();
                     case YEAR -> 1.0 / day.lengthOfYear();
@@ -190,7 +215,10 @@ public final class FactScan {
     void offerWithinPeriod(Fact record, Fact part) {
         hasLocation |= !part.site().locality().country().isEmpty();
         if (place.sites().test(part.site(), part.day())) {
-            limits.apply(record, part).ifPresent(this::accept);
+            related.map(times -> times.apply(part))
+                    .orElse(Optional.of(part))
+                    .flatMap(counted -> limits.apply(record, counted))
+                    .ifPresent(this::accept);
         }
     }
 

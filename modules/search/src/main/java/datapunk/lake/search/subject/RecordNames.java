@@ -7,6 +7,7 @@ import datapunk.lake.bus.search.HistoryAnswer.RecordRow;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
@@ -74,7 +75,20 @@ public final class RecordNames {
                 rows,
                 answer.totalRows(),
                 evidence,
+                answer.anchor(),
                 answer.gaps());
+    }
+
+    /** Loads the titles of some records. It is empty for a subject whose facts have their names. */
+    public static Map<ItemId, String> loadTitles(CallerData data, Subject subject, List<ItemId> ids)
+            throws IOException {
+        RecordKind kind = RecordKind.of(subject).orElse(null);
+        if (kind == null || kind == RecordKind.EVENTS) {
+            return Map.of();
+        }
+        var names = new RecordNames(kind);
+        names.load(data, ids);
+        return ids.stream().distinct().collect(Collectors.toMap(id -> id, id -> names.findTitle(id.text())));
     }
 
     /** An answer is named after its record, or after the title with the fewest records. */

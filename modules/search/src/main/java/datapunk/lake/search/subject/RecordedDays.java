@@ -3,9 +3,9 @@ package datapunk.lake.search.subject;
 import datapunk.lake.bus.search.HistoryAnswer.Gaps;
 import datapunk.lake.bus.search.HistoryQuery;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The days on which there is data for a subject, whether or not it meets the conditions. */
 final class RecordedDays {
@@ -47,13 +47,15 @@ final class RecordedDays {
                 query.to().isPresent());
     }
 
-    /** Describes the missing days of a period that has data. */
-    Gaps describeGaps(HistoryQuery query, LocalDate today, int recordsWithoutValue) {
+    /** Describes the missing days of a period that has data, among those that the question needs. */
+    Gaps describeGaps(HistoryQuery query, LocalDate today, Predicate<LocalDate> isNeeded, int recordsWithoutValue) {
         NavigableSet<LocalDate> within = select(query);
         LocalDate first = query.from().filter(days.first()::isBefore).orElse(within.first());
         LocalDate last = query.to().filter(days.last()::isAfter).orElse(within.last());
         return new Gaps(
-                (int) ChronoUnit.DAYS.between(first, last) + 1 - within.size(),
+                (int) first.datesUntil(last.plusDays(1))
+                        .filter(day -> !days.contains(day) && isNeeded.test(day))
+                        .count(),
                 recordsWithoutValue,
                 query.from().filter(first::isAfter).map(_ -> first),
                 query.to()

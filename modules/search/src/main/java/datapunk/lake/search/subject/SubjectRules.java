@@ -54,13 +54,20 @@ public record SubjectRules(
             case VISITS -> createDailyWithKinds(PLACES, VisitFacts::read, DURATION, COUNT, DAYS);
             case DAYS -> createDailyWithKinds(PLACES, VisitFacts::read, DAYS, NIGHTS);
             case COUNTRIES -> createDaily(PLACES, VisitFacts::read, DAYS, COUNT);
-            case TRIPS -> createDaily(PLACES, TripFacts::read, NIGHTS, COUNT, DAYS);
+            case TRIPS ->
+                new SubjectRules(
+                        PLACES, true, List.of(NIGHTS, COUNT, DAYS), Set.of(), Set.of("title"), TripFacts::read);
             case MOVES ->
                 new SubjectRules(
                         PLACES, true, ofMotion, Set.of(Grouping.MODE), Set.of("mode", "direction"), MoveFacts::read);
             case WORKOUTS ->
                 new SubjectRules(
-                        HEALTH, false, ofWorkouts, Set.of(Grouping.SPORT), Set.of("sport"), WorkoutFacts::read);
+                        HEALTH,
+                        false,
+                        ofWorkouts,
+                        Set.of(Grouping.SPORT),
+                        Set.of("sport", "title"),
+                        WorkoutFacts::read);
             case STEPS -> createDaily(HEALTH, DailyFacts::read, COUNT, DAYS);
             case SLEEP -> createDailyWithKinds(HEALTH, DailyFacts::read, DURATION, DAYS);
             case HEALTH -> createDailyWithKinds(HEALTH, DailyFacts::read, VALUE, DAYS);
@@ -107,6 +114,11 @@ public record SubjectRules(
     /** Whether each day is one record, whose amount is the day's total or mean. */
     public static boolean hasOneRecordPerDay(Subject subject) {
         return subject == Subject.STEPS || subject == Subject.SLEEP || subject == Subject.HEALTH;
+    }
+
+    /** Whether the records of a subject have days, but no times of their own. */
+    public static boolean isKnownByDay(Subject subject) {
+        return hasOneRecordPerDay(subject) || subject == Subject.TRIPS || subject == Subject.HOMES;
     }
 
     /** Whether a question filters or groups by the time of day. */

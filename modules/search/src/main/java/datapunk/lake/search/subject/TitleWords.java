@@ -4,6 +4,7 @@ import datapunk.lake.search.index.IndexedTitles;
 import datapunk.lake.search.text.PhraseLists;
 import datapunk.lake.search.text.Tokens;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +62,13 @@ final class TitleWords {
         return matchAny(Stream.concat(
                 Stream.of(matchAll(text, word -> matchInAppointment(field, word))),
                 matchSynonyms(field, Tokens.normalise(text))));
+    }
+
+    /** Whether a title that is not read from the index has some words. Every title has none. */
+    static boolean areIn(String title, String text) {
+        return text.isEmpty()
+                || Tokens.sequence(text).stream()
+                        .noneMatch(word -> Collections.disjoint(listForms(word), Tokens.sequence(title)));
     }
 
     private static Query matchInAppointment(String field, String word) {

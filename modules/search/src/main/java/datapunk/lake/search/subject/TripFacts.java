@@ -21,6 +21,10 @@ final class TripFacts {
         JsonObject life = scan.data.readOverview();
         List<JsonObject> towns = CallerData.listObjects(life, "towns");
         for (JsonObject trip : CallerData.listObjects(life, "trips")) {
+            if (!TitleWords.areIn(
+                    trip.getString("name", ""), scan.query.conditions().title())) {
+                continue;
+            }
             LocalDate first = LocalDate.parse(trip.getString("from"));
             List<Site> stops = CallerData.listArrays(trip, "stops").stream()
                     .filter(stop -> stop.getInteger(0) >= 0)

@@ -64,7 +64,7 @@ final class WorkoutFacts {
                         ? TITLES.get(sport).matcher(title).find()
                         : RecordJson.toCode(sport).equals(code))
                 .orElse(true);
-        if (isWanted) {
+        if (isWanted && TitleWords.areIn(title, scan.query.conditions().title())) {
             Map<Measure, Double> amounts = new EnumMap<>(Map.of(
                     Measure.DURATION,
                     (end - start) / 1000.0,
