@@ -8,7 +8,9 @@ import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.PhotoLibrary;
 import datapunk.lake.acceptance.support.Screen;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,12 +20,34 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SearchPlacesPageIT extends BrowserTestCase {
     SearchPlacesPageIT() {
-        super(With.TOKEN);
+        super(With.TOKEN, With.SEARCH_BY_MEANING);
     }
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        lake.load(PhotoLibrary.write(folder));
+        Files.writeString(PhotoLibrary.write(folder).resolve("Photos/yellow.jpg.json"), """
+                {"title": "yellow.jpg", "description": "A cable car climbs the hill",
+                 "photoTakenTime": {"timestamp": "1500000000"}}
+                """);
+        lake.load(folder);
+    }
+
+    @Test
+    void aTripIsARemovableFilterAndGuessesAreLabelled() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.expecting("Failed to load resource").page.navigate(lake.link());
+            session.awaitIdle().go("#/search?find=%22invoice%22+from+the+Lisbon+trip");
+            assertThat(session.byTestId("chip")).containsText(Pattern.compile("Trip Lisbon \\(.*May 2021\\)"));
+            session.awaitText("Nothing from the days of that trip matches.");
+            session.awaitText("Search these words as text");
+            session.checkPage("search-trip");
+            session.byTestId("chip").press("Enter");
+            assertThat(session.page.locator("input[type=search]:visible")).hasValue("\"invoice\"");
+
+            session.go("#/search?find=photos+of+a+funicular&mode=meaning");
+            assertThat(session.byTestId("guess")).hasText("Guess");
+            assertThat(session.byTestId("photo-note")).containsText("A guess has none of your words");
+        }
     }
 
     @Test

@@ -36,4 +36,11 @@ public final class AreaNames {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
     }
+
+    /** The same names, and each also in its {@link Tokens#compact} form. */
+    public static Set<String> listWithCompact(Locality at) {
+        return of(at).stream()
+                .flatMap(name -> Stream.of(name, Tokens.join(name)))
+                .collect(Collectors.toSet());
+    }
 }

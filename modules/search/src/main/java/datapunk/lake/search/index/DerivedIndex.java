@@ -75,7 +75,7 @@ final class DerivedIndex {
         var documents = new Documents();
         try (var writer = new IndexWriter(directory, new IndexWriterConfig().setMergePolicy(NoMergePolicy.INSTANCE))) {
             for (Derived record : records) {
-                writer.addDocument(documents.of(record.indexed()));
+                writer.addDocument(documents.of(record.indexed(), record.item()));
             }
         }
         return DirectoryReader.open(directory);

@@ -56,7 +56,7 @@ public final class Documents {
     /** The records that have a {@link Participant}. */
     public static final Query WITH_PARTICIPANTS = new FieldExistsQuery(Columns.PARTICIPANTS);
 
-    /** The whole names of the town, region and country in which a photo was taken. */
+    /** The whole names of the town, region and country in which a photo was taken, with and without spaces. */
     public static final String AREAS = "areas";
 
     /** The words of an email's subject, with positions. */
@@ -69,7 +69,7 @@ public final class Documents {
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "13 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "14 " + String.join(",", Kinds.CODES);
 
     static final String DAY = "day";
 
@@ -143,6 +143,11 @@ public final class Documents {
     }
 
     List<IndexableField> of(FeedItem item) {
+        return of(item, item);
+    }
+
+    /** Makes the document of a record whose words differ from those that are {@code shown}. */
+    List<IndexableField> of(FeedItem item, FeedItem shown) {
         Texts texts = item.texts();
         tokens.clear();
         // All messages of a conversation have its name, which says who they are with and not what they are about.
@@ -171,6 +176,7 @@ public final class Documents {
             fields.add(subject);
         }
         addTags(fields, item.tags());
+        WholeTitles.add(fields, shown);
         String service = Services.identify(item);
         fields.add(new StringField(Services.FIELD, service, Field.Store.NO));
         if (IndexedActivity.add(fields, item, service) && !item.isAudio()) {
@@ -187,7 +193,7 @@ public final class Documents {
         fields.add(
                 new StringField(DAY, day(item.key().stream(), item.key().day()).bytes(), Field.Store.NO));
         if (item.kind() == ObservationKind.MEDIA && item.cell() != FeedItem.NO_CELL) {
-            areas.computeIfAbsent(Gazetteer.load().localityOfCell(item.cell()), AreaNames::of)
+            areas.computeIfAbsent(Gazetteer.load().localityOfCell(item.cell()), AreaNames::listWithCompact)
                     .forEach(name -> fields.add(new StringField(AREAS, name, Field.Store.NO)));
         }
         Columns.add(fields, item, language, EmbeddingText.hash(embeddingText(item)));

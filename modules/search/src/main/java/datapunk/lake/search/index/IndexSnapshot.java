@@ -28,6 +28,7 @@ public final class IndexSnapshot implements Closeable {
     private final AccountIndex account;
     private final IndexReader reader;
     private final List<Derived> derived;
+    private final PlaceSpellings spellings;
     private final int firstDerived;
     private final IndexReader.@Nullable CacheHelper itemsIdentity;
     private final Head head;
@@ -44,6 +45,7 @@ public final class IndexSnapshot implements Closeable {
         this.account = account;
         this.reader = new MultiReader(new IndexReader[] {items, contents.reader()}, false);
         this.derived = contents.records();
+        this.spellings = new PlaceSpellings(contents);
         this.firstDerived = items.maxDoc();
         this.itemsIdentity = items.getReaderCacheHelper();
         this.head = head;
@@ -88,6 +90,11 @@ public final class IndexSnapshot implements Closeable {
     /** The names of places and areas. */
     public PlaceDirectory directory() {
         return account.directory();
+    }
+
+    /** How the places and trips write their names. */
+    public PlaceSpellings getSpellings() {
+        return spellings;
     }
 
     /** The files of chats, as the database has them now. */

@@ -33,6 +33,14 @@ record Fusion(Map<Integer, Float> scores, List<Neighbour> byMeaning) {
 
     private record Repeat(float score, int kind, long textHash) {}
 
+    /** This ranking with some documents ahead of all others. */
+    Fusion putFirst(List<Candidate> first) {
+        float lead = 1 + scores.values().stream().max(Float::compare).orElse(0f);
+        Map<Integer, Float> raised = new HashMap<>(scores);
+        first.forEach(one -> raised.merge(one.doc(), lead, Float::sum));
+        return new Fusion(raised, byMeaning);
+    }
+
     /** The best matches of a query. Of records that say the same, such as all visits to the dentist, only a few. */
     static List<Candidate> bestByWords(Matcher matcher, Query query) throws IOException {
         List<Candidate> best = new ArrayList<>();

@@ -3,9 +3,11 @@ package datapunk.lake.search.query;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.PersonFilter;
+import datapunk.lake.search.syntax.Dates.Days;
 import datapunk.lake.search.syntax.FilterParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
 
@@ -20,6 +22,16 @@ record KnownNames(Matcher visible, Places places, PersonFilter persons, boolean 
     @Override
     public boolean isPlace(String name) {
         return showsPlaces && places.isPlace(name);
+    }
+
+    @Override
+    public boolean isTripTitle(String name) {
+        return showsPlaces && places.getTrips().isTitle(name);
+    }
+
+    @Override
+    public List<Days> findTrips(String name) {
+        return showsPlaces ? places.getTrips().find(name) : List.of();
     }
 
     @Override

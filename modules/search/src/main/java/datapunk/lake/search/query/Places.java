@@ -34,6 +34,7 @@ final class Places {
     private static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
     private final Matcher visible;
+    private final Trips trips;
     private final IndexSnapshot snapshot;
     private final Map<Long, Set<String>> namesByCell = new HashMap<>();
     private final Map<Locality, Set<String>> namesByLocality = new HashMap<>();
@@ -48,7 +49,7 @@ final class Places {
         /** The versions of the trips. */
         private final Set<Long> trips;
 
-        private Filter(long[] bounds, LongPredicate cells, Set<Long> trips) {
+        Filter(long[] bounds, LongPredicate cells, Set<Long> trips) {
             this.trips = trips;
             this.bounds = bounds;
             this.cells = cells;
@@ -73,10 +74,15 @@ final class Places {
     Places(Matcher visible) {
         this.visible = visible;
         this.snapshot = visible.snapshot();
+        this.trips = new Trips(snapshot, this);
+    }
+
+    Trips getTrips() {
+        return trips;
     }
 
     boolean isArea(String name) {
-        String wanted = Tokens.normalise(name);
+        String wanted = Tokens.compact(name);
         // "In us" is no country.
         return (!wanted.equals("us") || name.equals("US"))
                 && (hasPhotos(wanted) || snapshot.track().stream().anyMatch(presence -> isIn(cell(presence), wanted)));
@@ -91,12 +97,12 @@ final class Places {
     }
 
     boolean isPlace(String name) {
-        return !named(Tokens.normalise(name)).isEmpty();
+        return !named(Tokens.compact(name)).isEmpty();
     }
 
     /** An area of this name, or the country with this code; failing that, the places of this name. */
     Filter filter(String name) {
-        String wanted = Tokens.normalise(name);
+        String wanted = Tokens.compact(name);
         Set<List<Integer>> named = named(wanted);
         if (!named.isEmpty() && !isArea(name)) {
             return new Filter(
@@ -106,11 +112,11 @@ final class Places {
         }
         String code = name.strip().toUpperCase(Locale.ROOT);
         LongPredicate area = cell -> isIn(cell, wanted) || names(cell).contains(code);
-        Set<Long> trips = snapshot.derived().stream()
+        Set<Long> stopping = snapshot.derived().stream()
                 .filter(record -> record.stops().stream().anyMatch(area::test))
                 .map(trip -> trip.item().version())
                 .collect(Collectors.toSet());
-        return new Filter(visits(presence -> area.test(cell(presence)), MAX_GAP), area, trips);
+        return new Filter(visits(presence -> area.test(cell(presence)), MAX_GAP), area, stopping);
     }
 
     private Set<List<Integer>> named(String wanted) {
@@ -121,9 +127,9 @@ final class Places {
     }
 
     private static boolean isNamed(Derived place, String wanted) {
-        return Tokens.normalise(place.item().texts().title()).equals(wanted)
+        return Tokens.compact(place.item().texts().title()).equals(wanted)
                 || (!place.streetLabel().isEmpty()
-                        && Tokens.normalise(place.streetLabel()).equals(wanted));
+                        && Tokens.compact(place.streetLabel()).equals(wanted));
     }
 
     private long[] visits(Predicate<Presence> isThere, long maxGap) {
@@ -151,13 +157,16 @@ final class Places {
         return DerivedRecords.cell(presence.lon(), presence.lat());
     }
 
-    private boolean isIn(long cell, String name) {
+    /** Whether a cell is in the area with this {@link Tokens#compact} name. */
+    boolean isIn(long cell, String name) {
         return names(cell).contains(name);
     }
 
-    /** The normalised names of a cell's town, region and country, and the country's code in capitals. */
+    /** The names of a cell's town, region and country, and the country's code in capitals. */
     private Set<String> names(long cell) {
         return namesByCell.computeIfAbsent(
-                cell, _ -> namesByLocality.computeIfAbsent(Gazetteer.load().localityOfCell(cell), AreaNames::of));
+                cell,
+                _ -> namesByLocality.computeIfAbsent(
+                        Gazetteer.load().localityOfCell(cell), AreaNames::listWithCompact));
     }
 }

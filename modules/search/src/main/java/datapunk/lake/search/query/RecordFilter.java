@@ -48,9 +48,14 @@ record RecordFilter(
     RecordFilter and(SearchRequest request, ParsedQuery query, Places known) {
         SearchRequest.Filters given = request.filters();
         Period narrowed = given.period();
-        for (String days : query.values(ParsedQuery.TIME)) {
+        List<String> trips = query.values(ParsedQuery.TRIP);
+        // Trips also limit the period, so that a place counts with its visit then, and not with its last one.
+        List<String> periods = Stream.concat(query.values(ParsedQuery.TIME).stream(), trips.stream())
+                .filter(days -> !days.isEmpty())
+                .toList();
+        for (String days : periods) {
             String first = days.substring(0, days.indexOf('/'));
-            String last = days.substring(days.indexOf('/') + 1);
+            String last = days.substring(days.lastIndexOf('/') + 1);
             narrowed = new Period(
                     Math.max(narrowed.from(), midnight(first, 0, request.zone(), Long.MIN_VALUE)),
                     Math.min(narrowed.to(), midnight(last, 1, request.zone(), Long.MAX_VALUE)));
@@ -59,17 +64,20 @@ record RecordFilter(
                         Stream.of(given.place()).filter(name -> !name.isBlank()),
                         query.values(ParsedQuery.PLACE).stream())
                 .toList();
-        if (!names.isEmpty()) {
+        if (!names.isEmpty() || !trips.isEmpty()) {
             Requests.requirePlaces(request.allowed());
         }
-        if (names.size() > MAX_PLACES) {
+        if (names.size() + trips.size() > MAX_PLACES) {
             throw invalid("Too many place filters. Use at most " + MAX_PLACES + ".");
         }
         return new RecordFilter(
                 readable,
                 andKinds(request, query).kinds(),
                 period.with(narrowed),
-                names.stream().map(known::filter).toList(),
+                Stream.concat(
+                                names.stream().map(known::filter),
+                                trips.stream().map(days -> known.getTrips().filter(days, request.zone())))
+                        .toList(),
                 offset);
     }
 

@@ -15,6 +15,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.WholeTitles;
 import datapunk.lake.search.people.PersonFilter;
 import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.syntax.FilterParser;
@@ -34,6 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.MatchNoDocsQuery;
 import org.apache.lucene.search.Query;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +53,9 @@ public final class Search {
     private static final int LIKE_WORDS = 50;
 
     private final SearchRequest request;
+    private final Matcher visible;
     private final Matcher matcher;
+    private final PersonFilter persons;
     private final Places places;
     private final ParsedQuery parsed;
     private final WordQuery words;
@@ -62,9 +67,9 @@ public final class Search {
     /** Prepares a search that has passed {@link Requests#check}. */
     public Search(SearchRequest request, IndexSnapshot snapshot, RosterCache rosters) throws IOException {
         this.request = request;
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
+        visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
         places = new Places(visible);
-        var persons = new PersonFilter(
+        persons = new PersonFilter(
                 new CallerRecords(visible), rosters, request.filters().linked());
         original = request.like().isEmpty()
                 ? Optional.empty()
@@ -72,25 +77,29 @@ public final class Search {
         if (original.isPresent()) {
             parsed = ParsedQuery.withoutFilters(firstWords(original.get()));
         } else if (request.parse()) {
-            parsed = parse(visible, persons);
+            parsed = parse();
         } else {
             parsed = ParsedQuery.withoutFilters(request.text());
         }
+        words = buildWords(parsed);
+        int excluded = original.map(ResultId.Found::doc).orElse(-1);
+        matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
+    }
+
+    private WordQuery buildWords(ParsedQuery query) throws IOException {
         List<Query> people = new ArrayList<>();
         if (!request.filters().person().isBlank()) {
             boolean onlyPhotos = request.filters().kinds().equals(List.of(ObservationKind.MEDIA.code()));
             people.add(persons.matchIdOrName(request.filters().person(), onlyPhotos));
         }
-        for (String name : parsed.values(ParsedQuery.PERSON)) {
+        for (String name : query.values(ParsedQuery.PERSON)) {
             people.add(persons.matchName(name));
         }
-        words = new WordQuery(parsed, people, visible, showsPlaces());
-        int excluded = original.map(ResultId.Found::doc).orElse(-1);
-        matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
+        return new WordQuery(query, people, visible, showsPlaces());
     }
 
     /** A name is a filter only if the chosen kinds have it, and those are known after a first pass. */
-    private ParsedQuery parse(Matcher visible, PersonFilter persons) {
+    private ParsedQuery parse() {
         ZonedDateTime now = ZonedDateTime.now(request.zone());
         ParsedQuery first =
                 FilterParser.parse(request.text(), new KnownNames(visible, places, persons, showsPlaces()), now);
@@ -153,7 +162,8 @@ public final class Search {
         Plan plan = plan(vectors, embedder);
         Sort sort = request.page().sort();
         Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
-        var ranking = new Ranking(matcher, plan.query(), wordMatch, applyPreferences(plan), sort);
+        Fusion fusion = applyPreferences(plan).putFirst(plan.mode() == Mode.MEANING ? List.of() : findTitled());
+        var ranking = new Ranking(matcher, plan.query(), wordMatch, fusion, sort);
         List<SearchHit> hits = new ArrayList<>();
         Candidate last = fill(hits, ranking, scope);
         // An index that is behind could suggest a word that was just deleted.
@@ -226,6 +236,25 @@ public final class Search {
         }
         RecordFilter preferred = matcher.filter().and(request, parsed.require(parsed.preferences()), places);
         return Preferences.promote(plan.fusion(), plan.query(), matcher, new Matcher(matcher.snapshot(), preferred));
+    }
+
+    /**
+     * Finds the records whose whole title is the query, such as the email "Dinner in Paris 2019", whatever filters its
+     * plain words made. A single word such as "photos" or "today" is only a filter.
+     */
+    private List<Candidate> findTitled() throws IOException {
+        ParsedQuery literal = request.parse() ? parsed.keepOnlyOperators() : parsed;
+        Query title = WholeTitles.match(literal.meaning());
+        if (original.isPresent() || (literal.parts().size() == 1 && !words.hasText()) || !visible.exists(title)) {
+            return List.of();
+        }
+        words.markWords(Tokens.sequence(literal.meaning()));
+        Query allowed = new BooleanQuery.Builder()
+                .add(title, Occur.FILTER)
+                .add(buildWords(literal).constraints(), Occur.FILTER)
+                .build();
+        return new Matcher(visible.snapshot(), visible.filter().and(request, literal, places))
+                .top(allowed, Sort.NEWEST, Fusion.DEPTH, null, Match.WORDS, _ -> true);
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */

@@ -2,10 +2,12 @@ package datapunk.lake.search.query;
 
 import datapunk.lake.embedding.EnglishWords;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.text.Language;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.Terms;
@@ -24,8 +26,8 @@ final class Typos {
 
     private record Similar(String word, int documents) {}
 
-    /** The most common first. Numbers, codes and correct English words get none: a similar one is a different one. */
-    static List<String> of(String word, Matcher visible) throws IOException {
+    /** The most common first. Numbers, codes and correct English words get none: a similar one is a different one. There is no list of German words, so a word of a German query is not corrected to an English one, such as "Tage" to "page", unless a German record has that. */
+    static List<String> of(String word, Language language, Matcher visible) throws IOException {
         Terms terms = MultiTerms.getTerms(visible.snapshot().reader(), Documents.WORDS);
         if (terms == null
                 || word.length() < ONE_EDIT_LENGTH
@@ -35,7 +37,25 @@ final class Typos {
             return List.of();
         }
         List<String> found = within(1, word, terms, visible);
-        return found.isEmpty() && word.length() >= TWO_EDITS_LENGTH ? within(2, word, terms, visible) : found;
+        List<String> kept = new ArrayList<>();
+        for (String other :
+                found.isEmpty() && word.length() >= TWO_EDITS_LENGTH ? within(2, word, terms, visible) : found) {
+            if (language != Language.DE || !EnglishWords.contains(other) || isGerman(other, visible)) {
+                kept.add(other);
+            }
+        }
+        return kept;
+    }
+
+    /** Whether a German record has a word. */
+    private static boolean isGerman(String word, Matcher visible) throws IOException {
+        var found = new AtomicBoolean();
+        visible.forEach(new TermQuery(new Term(Documents.WORDS, word)), (_, columns, _) -> {
+            if (columns.language() == Language.DE) {
+                found.set(true);
+            }
+        });
+        return found.get();
     }
 
     private static List<String> within(int edits, String word, Terms terms, Matcher visible) throws IOException {

@@ -3,9 +3,11 @@ package datapunk.lake.search.query;
 import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.PlaceCategories;
+import datapunk.lake.search.index.PlaceSpellings;
 import datapunk.lake.search.index.Services;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.syntax.Part;
+import datapunk.lake.search.syntax.QuestionForm;
 import datapunk.lake.search.text.Highlighter;
 import datapunk.lake.search.text.Language;
 import datapunk.lake.search.text.Stems;
@@ -13,8 +15,10 @@ import datapunk.lake.search.text.Token;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -57,6 +61,13 @@ final class WordQuery {
     private final Matcher visible;
     private final Language language;
     private final List<Query> optional = new ArrayList<>();
+
+    /** Words such as "when" and "I" in a question. They add to a score, but find nothing and are not marked. */
+    private final List<Query> frame = new ArrayList<>();
+
+    /** The other spellings of the place names that a word is part of. */
+    private final Map<String, List<Query>> spellings = new HashMap<>();
+
     private final List<BooleanClause> required = new ArrayList<>();
     private final Set<BytesRef> markedStems = new HashSet<>();
     private final Set<String> markedWords = new HashSet<>();
@@ -104,19 +115,66 @@ final class WordQuery {
             addNames(words, name -> Services.findNamed(name).map(Services::match));
         }
         if (showsPlaces && telling.size() <= SHORT_QUERY_WORDS) {
-            addNames(words, name -> name.equals("us") ? Optional.empty() : Optional.of(photosIn(name)));
-
+            addNames(words, WordQuery::matchAreaOfWords);
+            addSpellings(words);
             optional.add(new BoostQuery(new ConstantScoreQuery(matchCategory(query)), CATEGORY_SCORE));
         }
         ranked = telling.isEmpty() ? words : telling;
+        addRanked(QuestionForm.isQuestion(query.query()), telling.size() <= SHORT_QUERY_WORDS);
+    }
+
+    /** A question that is nothing but its frame may be a title, such as "Who are you". */
+    private void addRanked(boolean isQuestion, boolean isShortQuery) throws IOException {
+        boolean hasFrame = isQuestion && !ranked.stream().allMatch(this::isFrame);
         var all = new BooleanQuery.Builder();
         for (Word word : ranked) {
-            optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
-            all.add(optional.getLast(), Occur.FILTER);
+            boolean isFrame = hasFrame && isFrame(word);
+            Query query = isFrame ? matchWord(word.text(), isShortQuery) : word(word, isShortQuery);
+            (isFrame ? frame : optional).add(query);
+            all.add(query, Occur.FILTER);
         }
         if (ranked.size() <= SHORT_QUERY_WORDS) {
             whole.add(all.build());
         }
+    }
+
+    private boolean isFrame(Word word) {
+        return !word.hasStar() && QuestionForm.isFrame(word.text(), language);
+    }
+
+    private static Optional<Query> matchAreaOfWords(String name) {
+        boolean isJoined = canJoin(List.of(name.split(" ", -1)));
+        return name.equals("us") ? Optional.empty() : Optional.of(photosIn(isJoined ? Tokens.join(name) : name));
+    }
+
+    /** "Senso ji" may be one word, but "I ran" is not Iran. */
+    private static boolean canJoin(List<String> words) {
+        return words.stream().noneMatch(word -> word.length() == 1 || Language.EN.isStopWord(word));
+    }
+
+    /** Lets the name of a visited place match however it is divided into words. */
+    private void addSpellings(List<Word> words) throws IOException {
+        List<String> texts = words.stream().map(Word::text).toList();
+        for (int from = 0; from < texts.size(); from++) {
+            for (int to = from + 1; to <= Math.min(texts.size(), from + PlaceSpellings.MAX_WORDS); to++) {
+                List<String> typed = texts.subList(from, to);
+                if (!canJoin(typed)) {
+                    break;
+                }
+                for (List<String> other : visible.snapshot().getSpellings().listOthers(typed)) {
+                    Query phrase = new PhraseQuery(Documents.WORDS, other.toArray(String[]::new));
+                    typed.forEach(word -> spellings
+                            .computeIfAbsent(word, _ -> new ArrayList<>())
+                            .add(phrase));
+                    markWords(other);
+                }
+            }
+        }
+    }
+
+    /** Highlights some folded words too, except stop words. */
+    void markWords(List<String> words) {
+        words.stream().filter(word -> !Stems.isIgnored(word)).forEach(markedWords::add);
     }
 
     /** The records that have the words of a text in a field, in this order. */
@@ -129,7 +187,7 @@ final class WordQuery {
         return new TermQuery(new Term(Documents.LABELS, PlaceCategories.toLabel(query.meaning())));
     }
 
-    /** The photos whose own position is in the area with this normalised name. */
+    /** The photos whose own position is in the area with this normalised or compact name. */
     static Query photosIn(String area) {
         return new TermQuery(new Term(Documents.AREAS, area));
     }
@@ -195,7 +253,13 @@ final class WordQuery {
         var query = new BooleanQuery.Builder().add(required);
         optional.forEach(word -> query.add(word, Occur.SHOULD));
         boolean hasPhrase = required.stream().anyMatch(clause -> clause.occur() == Occur.MUST);
-        return query.setMinimumNumberShouldMatch(hasPhrase ? 0 : 1).build();
+        Query topic = query.setMinimumNumberShouldMatch(hasPhrase ? 0 : 1).build();
+        if (frame.isEmpty()) {
+            return topic;
+        }
+        var question = new BooleanQuery.Builder().add(topic, Occur.MUST);
+        frame.forEach(word -> question.add(word, Occur.SHOULD));
+        return question.build();
     }
 
     /** The records that have every word of a short query, or its correction. */
@@ -259,16 +323,19 @@ final class WordQuery {
 
     private Query word(Word word, boolean isShortQuery) throws IOException {
         String text = word.text();
-        List<Query> forms = new ArrayList<>(List.of(isShortQuery ? preferExact(text) : marked(text)));
+        mark(text);
+        List<Query> forms = new ArrayList<>(List.of(matchWord(text, isShortQuery)));
+        forms.addAll(spellings.getOrDefault(text, List.of()));
         if (word.hasStar() || (isShortQuery && word.isLast() && text.length() >= MIN_PREFIX_LENGTH)) {
             forms.add(new BoostQuery(new PrefixQuery(new Term(Documents.WORDS, text)), PREFIX_SCORE));
             markedPrefixes.add(text);
         }
         if (isShortQuery && !word.hasStar() && !nameWords.contains(text) && !anyExists(forms)) {
-            List<String> similar = Typos.of(text, visible);
+            List<String> similar = Typos.of(text, language, visible);
             for (String other : similar) {
                 boolean isBest = other.equals(similar.getFirst());
-                forms.add(new BoostQuery(marked(other), isBest ? 1 : OTHER_SUGGESTION_BOOST));
+                mark(other);
+                forms.add(new BoostQuery(anyForm(other), isBest ? 1 : OTHER_SUGGESTION_BOOST));
                 if (isBest) {
                     corrections.add(new Correction(text, other));
                 }
@@ -278,9 +345,12 @@ final class WordQuery {
     }
 
     /** Both have one stem, but somebody who types "booking" does not mean a book. */
-    private Query preferExact(String word) {
+    private static Query matchWord(String word, boolean prefersExact) {
+        if (!prefersExact) {
+            return anyForm(word);
+        }
         return new BooleanQuery.Builder()
-                .add(marked(word), Occur.MUST)
+                .add(anyForm(word), Occur.MUST)
                 .add(new BoostQuery(new TermQuery(new Term(Documents.WORDS, word)), EXACT_BOOST), Occur.SHOULD)
                 .build();
     }
@@ -294,12 +364,11 @@ final class WordQuery {
         return false;
     }
 
-    private Query marked(String word) {
+    private void mark(String word) {
         markedWords.add(word);
         if (!Stems.isIgnored(word)) {
             markedStems.addAll(Stems.ofQuery(word));
         }
-        return anyForm(word);
     }
 
     private static Query anyForm(String word) {

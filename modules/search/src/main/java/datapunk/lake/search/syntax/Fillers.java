@@ -47,6 +47,13 @@ final class Fillers {
         return words.stream().anyMatch(ASKING::contains) && words.stream().allMatch(Fillers::isFiller);
     }
 
+    /** Whether some parts of a question are plain words that say nothing about a topic. */
+    static boolean isOnlyFrame(List<Part> parts) {
+        List<String> words = parts.stream().map(Part::word).toList();
+        Language language = Language.ofWords(words);
+        return words.stream().allMatch(word -> QuestionForm.isFrame(word, language));
+    }
+
     private static boolean isFiller(String word) {
         return ASKING.contains(word)
                 || OF_VISITS.contains(word)

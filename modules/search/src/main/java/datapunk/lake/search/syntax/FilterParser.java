@@ -6,6 +6,7 @@ import static datapunk.lake.search.syntax.ParsedQuery.OPEN;
 import static datapunk.lake.search.syntax.ParsedQuery.PERSON;
 import static datapunk.lake.search.syntax.ParsedQuery.PLACE;
 import static datapunk.lake.search.syntax.ParsedQuery.TIME;
+import static datapunk.lake.search.syntax.ParsedQuery.TRIP;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.search.SearchHit.Range;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +39,8 @@ public final class FilterParser {
     private static final Set<String> THROUGH = Set.of("to", "and", "until", "bis", "und", "-", "–");
     private static final Set<String> ABOUT = Set.of("about", "of", "for", "on", "uber", "zu", "zum", "zur");
     private static final Set<String> FROM = Set.of("from", "with", "von", "mit");
+    private static final Set<String> ON_TRIP =
+            Set.of("from", "on", "during", "von", "vom", "aus", "auf", "im", "wahrend");
     private static final Set<String> POSSESSIVE = Set.of("my", "all", "meine", "alle");
     private static final String MESSAGES = "message,chat";
     private static final Map<String, String> PLURALS = kinds(Map.ofEntries(
@@ -89,6 +91,7 @@ public final class FilterParser {
     private final List<String> words;
     private final Names names;
     private final Dates dates;
+    private final TripPhrase trips;
     private final List<ParsedFilter> filters = new ArrayList<>();
     private final boolean isQuestion;
     private boolean hasPeriod;
@@ -102,6 +105,12 @@ public final class FilterParser {
 
         /** Whether a visited place has this name. */
         boolean isPlace(String name);
+
+        /** Whether a trip has this whole title. */
+        boolean isTripTitle(String name);
+
+        /** Finds the days of the trips with this title, or to an area of this name, in order. */
+        List<Days> findTrips(String name);
 
         /** Whether this is part of a person's name or address. */
         boolean isPerson(String name);
@@ -118,6 +127,7 @@ public final class FilterParser {
         this.isQuestion = isQuestion;
         this.words = parts.stream().map(Part::word).toList();
         this.names = names;
+        this.trips = new TripPhrase(parts, names);
         this.dates = new Dates(now.toLocalDate(), now.getZone());
     }
 
@@ -137,24 +147,25 @@ public final class FilterParser {
                 .map(part -> query.substring(part.start(), part.end()))
                 .toList();
         List<Part> text = parser.dropPlaceOfPhotos(parser.dropFillers(rest));
+        var parsed = new ParsedQuery(query, text, parser.filters, unknown, List.of());
         boolean namesKind =
                 parser.filters.stream().anyMatch(filter -> filter.type().equals(KIND) && !parser.isOperator(filter));
         return parser.isQuestion && (parser.parts.size() > Part.MAX_TYPED || (!namesKind && Fillers.hasTopic(text)))
-                ? parser.keepOnlyOperators(query, unknown)
-                : new ParsedQuery(query, text, parser.filters, unknown, List.of());
+                ? parser.turnIntoPreferences(parsed.keepOnlyOperators())
+                : parsed;
     }
 
-    private ParsedQuery keepOnlyOperators(String query, List<String> unknown) {
-        List<Part> text = parts.stream().filter(part -> !part.isFilter()).toList();
+    private ParsedQuery turnIntoPreferences(ParsedQuery explicit) {
         Stream<ParsedFilter> dates =
                 filters.stream().filter(filter -> filter.type().equals(TIME));
-        Stream<ParsedFilter> place =
-                filters.stream().filter(filter -> filter.type().equals(PLACE)).limit(1);
+        Stream<ParsedFilter> place = filters.stream()
+                .filter(filter -> Set.of(PLACE, TRIP).contains(filter.type()))
+                .limit(1);
         return new ParsedQuery(
-                query,
-                text,
-                filters.stream().filter(this::isOperator).toList(),
-                unknown,
+                explicit.query(),
+                explicit.parts(),
+                explicit.filters(),
+                explicit.unknownOperators(),
                 Stream.concat(dates.limit(2), place)
                         .filter(filter -> !isOperator(filter))
                         .toList());
@@ -166,9 +177,12 @@ public final class FilterParser {
                         part -> part.isFilter() && part.start() == filter.span().start());
     }
 
-    /** "When was I last in Tokyo" has no text, and asks for places and trips unless it names a kind. */
+    /** "When was I last in Tokyo" has no text, and asks for places and trips unless it names a kind. "Where was I yesterday" has none either. */
     private List<Part> dropFillers(List<Part> rest) {
-        if (!has(PLACE) || !Fillers.isQuestion(rest)) {
+        if (!(has(PLACE) || has(TRIP)) || !Fillers.isQuestion(rest)) {
+            if (isQuestion && !filters.isEmpty() && !has(KIND) && Fillers.isOnlyFrame(rest)) {
+                return List.of();
+            }
             return startsWithKind ? Fillers.withoutConnectives(rest) : rest;
         }
         if (!has(KIND)) {
@@ -216,6 +230,7 @@ public final class FilterParser {
             return at + 1;
         }
         int next = at == 0 ? kind() : trailingKind(at);
+        next = next == at ? trip(at) : next;
         next = next == at ? time(at) : next;
         next = next == at ? place(at) : next;
         return next == at ? person(at) : next;
@@ -226,6 +241,10 @@ public final class FilterParser {
         return switch (part.operator()) {
             case "kind" -> add(KIND, kindNamed(folded), at, at + 1);
             case "in", "place" -> add(PLACE, part.value(), at, at + 1);
+            case "trip" -> {
+                TripPhrase.Found found = trips.readOperator(at);
+                yield add(TRIP, found.format(), at, found.end());
+            }
             case "subject", "label", "service", "-subject", "-label", "-service" ->
                 add(part.operator().replace("-", NOT), part.value(), at, at + 1);
             case "has", "-has" -> add(part.operator().replace("-", NOT), "attachment", at, at + 1);
@@ -289,6 +308,27 @@ public final class FilterParser {
     private int endOfKind(int at) {
         boolean hasTopic = ABOUT.contains(word(at + 1)) && date(at + 2, true).isEmpty();
         return at + (hasTopic ? 2 : 1);
+    }
+
+    /**
+     * "From the Japan trip" and "Japan trip photos" mean its days. "Tickets for the Japan trip" were bought before it,
+     * and "Japan trip" alone looks for the trip, so both stay text. A title that is also a date remains a date.
+     */
+    private int trip(int at) {
+        boolean hasPreposition = ON_TRIP.contains(word(at));
+        int start = hasPreposition ? at + 1 : at;
+        boolean isOfKind = followsKind(at)
+                && (!ABOUT.contains(word(at - 1)) || Set.of("of", "on").contains(word(at - 1)));
+        boolean mayPrecedeKind = at == 0 && words.stream().anyMatch(TRAILING::contains);
+        if (!hasPreposition && !isOfKind && !mayPrecedeKind) {
+            return at;
+        }
+        return trips.read(start)
+                .filter(found -> hasPreposition || isOfKind || TRAILING.contains(word(found.end())))
+                .filter(found ->
+                        start + date(start, true).map(Dates.Found::words).orElse(0) < found.end())
+                .map(found -> add(TRIP, found.format(), at, found.end()))
+                .orElse(at);
     }
 
     private int time(int at) {
@@ -357,7 +397,11 @@ public final class FilterParser {
                         || name.contains("@")
                         || parts.subList(at + 1, end).stream()
                                 .allMatch(part -> part.value().matches("\\p{Lu}.*"));
-                if (!name.isEmpty() && isName && names.isPerson(name) && !names.isArea(name)) {
+                if (!name.isEmpty()
+                        && isName
+                        && !TripPhrase.isDeterminer(name)
+                        && names.isPerson(name)
+                        && !names.isArea(name)) {
                     return add(PERSON, name, at, end);
                 }
             }
@@ -372,11 +416,8 @@ public final class FilterParser {
                 && filters.getLast().span().end() == parts.get(at - 1).end();
     }
 
-    /** Some plain words as they were typed; empty if one is not plain. */
     private String name(int from, int to) {
-        return words.subList(from, to).contains("")
-                ? ""
-                : parts.subList(from, to).stream().map(Part::name).collect(Collectors.joining(" "));
+        return Part.joinNames(parts.subList(from, to));
     }
 
     private String word(int at) {

@@ -31,6 +31,9 @@ public record ParsedQuery(
     /** The type of a filter whose value is the name of a place. */
     public static final String PLACE = "place";
 
+    /** The type of a filter whose value has the two dates of each trip, separated by commas. It may have none. */
+    public static final String TRIP = "trip";
+
     /** The type of a filter whose value is a phrase of an email's subject. */
     public static final String SUBJECT = "subject";
 
@@ -58,6 +61,21 @@ public record ParsedQuery(
     public ParsedQuery require(List<ParsedFilter> more) {
         List<ParsedFilter> all = Stream.concat(filters.stream(), more.stream()).toList();
         return new ParsedQuery(query, parts, all, unknownOperators, List.of());
+    }
+
+    /** This query with all plain words as text. */
+    public ParsedQuery keepOnlyOperators() {
+        List<Part> all = Part.split(query, true);
+        List<Integer> operators =
+                all.stream().filter(Part::isFilter).map(Part::start).toList();
+        return new ParsedQuery(
+                query,
+                all.stream().filter(part -> !part.isFilter()).toList(),
+                filters.stream()
+                        .filter(filter -> operators.contains(filter.span().start()))
+                        .toList(),
+                unknownOperators,
+                List.of());
     }
 
     /** The query without its filters. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A quoted phrase of a query, or else the text between two spaces.
@@ -22,7 +23,7 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     static final int MAX_TYPED = 12;
 
     private static final String FILTER =
-            "(?i:(kind|in|place|from|with|person|before|after|-?subject|-?label|-?service|-?has(?=:attachments?(?!\\S))):)";
+            "(?i:(kind|in|place|trip|from|with|person|before|after|-?subject|-?label|-?service|-?has(?=:attachments?(?!\\S))):)";
     private static final String QUOTED = "[\"“„]([^\"“”„]*+)[\"”“]";
 
     /** A minus before a digit is a sign, and one before a space is a dash. */
@@ -83,6 +84,13 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     /** The value as typed, without the punctuation of a sentence. */
     String name() {
         return PUNCTUATION.matcher(value).replaceAll("");
+    }
+
+    /** Some plain words as they were typed; empty if one is not plain. */
+    static String joinNames(List<Part> parts) {
+        return parts.stream().allMatch(part -> part.isPlain() && !part.name().isEmpty())
+                ? parts.stream().map(Part::name).collect(Collectors.joining(" "))
+                : "";
     }
 
     private static Pattern pattern(String filter) {

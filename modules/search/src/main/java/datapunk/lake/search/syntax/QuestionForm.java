@@ -1,5 +1,6 @@
 package datapunk.lake.search.syntax;
 
+import datapunk.lake.search.text.Language;
 import datapunk.lake.search.text.Tokens;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,7 +33,15 @@ public final class QuestionForm {
     private static final Pattern FACT = Pattern.compile("\\b(?:number|code|id|pin|iban|reference|address|deadline|date"
             + "|size|price|seat|password|\\w*(?:nummer|code|adresse|frist|datum|grosse|preis|passwort|zeichen))\\b");
 
+    private static final Pattern FRAME =
+            Pattern.compile(INTERROGATIVE + "|i|last|many|much|often|ever|viele?|oft|jemals|zuletzt|letzte[mnrs]?|mal");
+
     private QuestionForm() {}
+
+    /** Whether a folded word of a question only makes it a question, and says nothing about its topic. */
+    public static boolean isFrame(String word, Language language) {
+        return FRAME.matcher(word).matches() || (language == Language.DE ? language : Language.EN).isStopWord(word);
+    }
 
     /** Whether a text asks for something, with or without a question mark. */
     public static boolean isQuestion(String text) {

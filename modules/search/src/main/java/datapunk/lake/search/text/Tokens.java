@@ -84,6 +84,16 @@ public final class Tokens {
         return sequence(name).stream().collect(Collectors.joining(" "));
     }
 
+    /** A name reduced to its letters and digits, so that Sensō-ji, Senso ji and Sensoji are equal. */
+    public static String compact(String name) {
+        return join(normalise(name));
+    }
+
+    /** The {@link #compact} form of a name that is already normalised. */
+    public static String join(String normalised) {
+        return normalised.replace(" ", "");
+    }
+
     /** A word in lower case, without accents and in its compatibility form. */
     public static String fold(String word) {
         String decomposed = Normalizer.normalize(word, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
@@ -106,11 +116,16 @@ public final class Tokens {
         char[] chars = text.toCharArray();
         for (int i = 0; i < chars.length; i++) {
             char c = chars[i];
-            if (c == '.' || c == '_' || c == ':' || c == ',' || c == ';' || c == '\'' || c == '’') {
+            if (c == '.' || c == '_' || c == ':' || c == ',' || c == ';' || c == '\'' || isApostrophe(c)) {
                 chars[i] = ' ';
             }
         }
         return new String(chars);
+    }
+
+    /** Names such as Hawaiʻi and Ra‘anana have signs that people type as an apostrophe, or leave out. */
+    private static boolean isApostrophe(char c) {
+        return c == '’' || c == '‘' || c == 'ʻ' || c == 'ʼ';
     }
 
     private static final class FoldFilter extends TokenFilter {

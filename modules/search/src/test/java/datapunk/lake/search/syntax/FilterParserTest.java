@@ -29,8 +29,22 @@ class FilterParserTest {
         }
 
         @Override
+        public boolean isTripTitle(String name) {
+            return has(name, "japan with maren", "tokyo", "summer 2019");
+        }
+
+        @Override
+        public List<Dates.Days> findTrips(String name) {
+            var first = new Dates.Days(LocalDate.of(2018, 12, 30), LocalDate.of(2019, 1, 2));
+            var second = new Dates.Days(LocalDate.of(2023, 5, 1), LocalDate.of(2023, 5, 9));
+            return has(name, "japan")
+                    ? List.of(first, second)
+                    : isArea(name) || isTripTitle(name) ? List.of(second) : List.of();
+        }
+
+        @Override
         public boolean isPerson(String name) {
-            return has(name, "maren", "maren holt", "sleep", "pork", "tokyo", "ann@example.org");
+            return has(name, "maren", "maren holt", "the", "sleep", "pork", "tokyo", "ann@example.org");
         }
 
         @Override
@@ -105,7 +119,7 @@ class FilterParserTest {
             when did I last listen to The Who | The Who | kind=listening
             Was habe ich in Japan gehört?  | ''      | kind=listening place=Japan
             was habe ich in Japan gemacht  | was habe ich gemacht | place=Japan
-            where was I on 3 May 2019      | where was I | time=2019-05-03/2019-05-03
+            where was I on 3 May 2019      | ''      | time=2019-05-03/2019-05-03
             where is the hotel in:Tokyo    | where is the hotel | place=Tokyo
             how to cook ramen in 2019      | how to cook ramen | time=2019-01-01/2019-12-31
             my top artists 2019            | ''      | kind=listening time=2019-01-01/2019-12-31
@@ -119,6 +133,21 @@ class FilterParserTest {
             music school kind:note         | music school | kind=note
             x has:attachment -label:Spam   | x       | has=attachment not-label=Spam
             Subject:"my order" label:work  | ''      | subject=my order label=work
+            hotel from the Japan trip      | hotel   | trip=2018-12-30/2019-01-02,2023-05-01/2023-05-09
+            tea on my 2019 Japan trip      | tea     | trip=2018-12-30/2019-01-02
+            photos of my trip to Japan in 2023 | ''  | kind=media trip=2023-05-01/2023-05-09
+            photos from our trip to the Netherlands with Maren | '' | kind=media trip=2023-05-01/2023-05-09 person=Maren
+            New York trip photos           | ''      | trip=2023-05-01/2023-05-09 kind=media
+            Rechnung von der Japan-Reise 2018 | Rechnung | trip=2018-12-30/2019-01-02
+            Fotos meiner Japanreise 2020   | ''      | kind=media trip=
+            Tee auf der Reise nach New York | Tee    | trip=2023-05-01/2023-05-09
+            invoice from Japan with Maren  | invoice | trip=2023-05-01/2023-05-09
+            photos from summer 2019        | ''      | kind=media time=2019-06-01/2019-08-31
+            emails about the Japan trip    | the Japan trip | kind=message
+            x trip:Japan 2023              | x       | trip=2023-05-01/2023-05-09
+            x trip:"Japan 2019"            | x       | trip=2018-12-30/2019-01-02
+            emails from the Peru trip      | the Peru trip | kind=message
+            x trip:Peru                    | x       | trip=
             x from:bob after:2019          | x       | person=bob time=2020-01-01/..
             """)
     void filtersAreTakenOutOfTheText(String query, String text, String filters) {
@@ -138,6 +167,10 @@ class FilterParserTest {
                 "ramen with pork",
                 "flight from Tokyo",
                 "made in Peru",
+                "Japan trip",
+                "tickets for the Japan trip",
+                "hotel from the Peru trip",
+                "from my trip to",
                 "release notes",
                 "email address",
                 "old photos restored",
