@@ -77,7 +77,7 @@ record AnswerLife(SearchLake lake, Owner owner) {
                 new AnswersApi.Compute(new Asker(owner, allowed, ZONE, 0), query, 0, OptionalInt.empty()));
     }
 
-    private static String summarise(HistoryAnswer answer) {
+    static String summarise(HistoryAnswer answer) {
         List<String> parts = new ArrayList<>();
         answer.value().ifPresent(value -> parts.add(value.toString()));
         answer.date()

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The questions and controls about an invented life, whose answers come from the plan that generated its files. */
 @TimeLimit(seconds = 300)
 class QuestionCasesGolden {
-    /** The constructs of the second set that need a related query, a passage of a text or a purchase. */
-    private static final Set<String> UNSUPPORTED = Set.of("anchor", "order", "join", "amount", "text");
+    /** The constructs of the second set that have no exact answer. A text is quoted instead. */
+    private static final Set<String> UNSUPPORTED = Set.of("amount", "text");
 
     @Test
     void answersEveryQuestionAndNoControl(@TempDir Path data, @TempDir Path exports) throws Exception {

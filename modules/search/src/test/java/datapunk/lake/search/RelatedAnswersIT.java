@@ -10,6 +10,7 @@ import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.Candidate;
 import datapunk.lake.bus.search.HistoryAnswer;
+import datapunk.lake.bus.search.HistoryAnswer.GroupRow;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQueryReader;
 import datapunk.lake.bus.store.removal.RemovalApi;
@@ -203,11 +204,48 @@ class RelatedAnswersIT {
         assertEquals(
                 List.of("Honeymoon 2019-04-09 3", "Stockholm 2019-04-04 2"),
                 candidates.stream()
-                        .map(one -> one.name() + " " + one.date().orElseThrow() + " " + askAgain(one.interpretation()))
+                        .map(one -> one.name() + " " + one.date().orElseThrow() + " "
+                                + askAgain(one.interpretation()).value().orElseThrow())
                         .toList());
     }
 
-    private static Number askAgain(HistoryQuery interpretation) {
+    @Test
+    void aComparisonOfRelationsCanBeAskedAgainThroughItsParameters() {
+        HistoryQuery typed = ask("do I take more steps on days when I run").interpretation();
+        assertEquals(
+                List.of("same-day workouts run=5500.0", "same-day without workouts run=6000.0"),
+                askAgain(typed).rows().stream()
+                        .map(row -> ((GroupRow) row).name() + "=" + ((GroupRow) row).value())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            how did I sleep on days when I ran                       | 21600.0
+            where did I eat on days when I ran                       | Corner Restaurant=1
+            where did I go after the talk                            | 2019-04-02 Corner Restaurant
+            Which hotel did I stay at on the first night of my honeymoon? | 2019-04-09 Hotel Birger
+            how far have I run since I started at Norrsken           | 24000
+            Wie viele Schritte bin ich auf meiner ersten Reise nach Schweden gegangen? | 15000
+            how many steps did I take during the fair                | 15000
+            what was my heart rate on my shortest run                | 140.0
+            """)
+    void answersTypedQuestions(String question, String expected) {
+        assertEquals(expected, AnswerLife.summarise(ask(question)));
+    }
+
+    @Test
+    void offersAChoiceOfTripsToTheSamePlace() {
+        var outcome = lake.answer(Request.automatic(life.owner(), "how far did I run on my trip to Stockholm"));
+        assertEquals(2, outcome.unanswered().orElseThrow().candidates().size());
+    }
+
+    private static HistoryAnswer ask(String text) {
+        var outcome = lake.answer(Request.automatic(life.owner(), text).zone(AnswerLife.ZONE.getId()));
+        return outcome.answer().orElseThrow(() -> new AssertionError(outcome));
+    }
+
+    private static HistoryAnswer askAgain(HistoryQuery interpretation) {
         var json = new JsonObject(RecordJson.write(interpretation).encode());
         HistoryQuery read = new HistoryQueryReader(
                         name -> Optional.ofNullable(json.getValue(name)).map(HistoryQueryReader::toParameter))
@@ -216,7 +254,6 @@ class RelatedAnswersIT {
         var asker = new Asker(life.owner(), ALL, AnswerLife.ZONE, 0);
         return lake.ask(AnswersApi.COMPUTE, new AnswersApi.Compute(asker, read, 0, OptionalInt.empty()))
                 .answer()
-                .flatMap(HistoryAnswer::value)
                 .orElseThrow();
     }
 

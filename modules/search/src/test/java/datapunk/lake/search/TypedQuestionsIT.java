@@ -120,7 +120,7 @@ class TypedQuestionsIT {
     @CsvSource(delimiter = '|', textBlock = """
             How often was I in Kyoto in the rain?       | rain         | How often was I in Kyoto?
             How often was I in Kyoto with Marieke?      | with Marieke | How often was I in Kyoto?
-            How often was I in Kyoto since I met Kim?   | since Kim    | How often was I in Kyoto?
+            How often was I in Kyoto since I met Kim?   | Kim       | How often was I in Kyoto?
             What did I eat in Kyoto?                    | eat          | When was I last in Kyoto?
             Was habe ich am 5. April 2019 gegessen?     | gegessen     | Wo war ich am 5. April 2019?
             How can I sleep better?                     | can better   | ''

@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
+import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,8 @@ public final class ComparedSides {
     }
 
     private static Map<String, Object> writeFields(HistoryQuery query) {
-        return new HashMap<>(RecordJson.write(query).getMap());
+        Map<String, Object> fields = new HashMap<>(RecordJson.write(query).getMap());
+        fields.replaceAll((_, value) -> value instanceof JsonObject related ? related.getMap() : value);
+        return fields;
     }
 }

@@ -1,6 +1,12 @@
 package datapunk.lake.search.answer;
 
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.AnswersApi.Outcome;
+import datapunk.lake.bus.search.AnswersApi.Reason;
+import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.bus.search.HistoryQueryReader;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
@@ -10,6 +16,7 @@ import datapunk.lake.search.question.Cue;
 import datapunk.lake.search.question.NameLookup;
 import datapunk.lake.search.subject.BirthdayFacts;
 import datapunk.lake.search.subject.CallerData;
+import datapunk.lake.search.subject.RecordKind;
 import datapunk.lake.search.subject.RecordTitles;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
@@ -20,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.lucene.index.MultiTerms;
@@ -36,6 +44,7 @@ final class CallerNames implements NameLookup {
     private static final int MAX_SIMILAR = 20;
 
     private final CallerData data;
+    private final AnswerEngine engine;
     private final NameResolver resolver;
     private @Nullable PlaceNames places;
 
@@ -46,9 +55,10 @@ final class CallerNames implements NameLookup {
         T run() throws IOException;
     }
 
-    CallerNames(CallerData data, NameResolver resolver) {
+    CallerNames(CallerData data, AnswerEngine engine) {
         this.data = data;
-        this.resolver = resolver;
+        this.engine = engine;
+        resolver = engine.names();
     }
 
     @Override
@@ -79,8 +89,38 @@ final class CallerNames implements NameLookup {
     public boolean hasTitle(Subject subject, String words) {
         Fit fit = fits.computeIfAbsent(
                 List.of(subject, words),
-                _ -> look(() -> RecordTitles.exists(data, subject, words)) ? Fit.PART : Fit.NONE);
+                _ -> look(() -> RecordKind.of(subject).isPresent()
+                                ? RecordTitles.exists(data, subject, words)
+                                : hasRecord(subject, "title", words))
+                        ? Fit.PART
+                        : Fit.NONE);
         return fit != Fit.NONE;
+    }
+
+    @Override
+    public boolean hasTripTo(String place) {
+        Fit fit = fits.computeIfAbsent(
+                List.of(place), _ -> look(() -> hasRecord(Subject.TRIPS, "place", place)) ? Fit.AREA : Fit.NONE);
+        return fit != Fit.NONE;
+    }
+
+    /** Asks for the last record with one condition. A name with several meanings counts as found. */
+    private boolean hasRecord(Subject subject, String condition, String value) throws IOException {
+        Map<String, String> fields =
+                Map.of("operation", "last", "subject", RecordJson.toCode(subject), condition, value);
+        try {
+            HistoryQuery last = new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read();
+            Outcome outcome = engine.answer(last, 0, OptionalInt.of(1));
+            return outcome.unanswered()
+                    .map(one -> one.reason() == Reason.AMBIGUOUS)
+                    .orElse(true);
+        } catch (FaultException e) {
+            if (Set.of("api-key-forbidden", "question-invalid", "name-unknown")
+                    .contains(e.fault().code())) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class TypedQuestion {
         this.text = text;
         engine = new AnswerEngine(data);
         ZoneId zone = data.asker().zone();
-        parser = new QuestionParser(new CallerNames(data, engine.names()), LocalDate.now(zone), zone);
+        parser = new QuestionParser(new CallerNames(data, engine), LocalDate.now(zone), zone);
     }
 
     /**

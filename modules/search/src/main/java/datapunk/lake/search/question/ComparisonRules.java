@@ -42,6 +42,19 @@ final class ComparisonRules {
         return new Understood(ComparedSides.compare(queries), Rule.COMPARISON, List.of());
     }
 
+    /** Returns the question for each side of "did I sleep more on days when I ran", which have different numbers of days. */
+    static HistoryQuery decideDailyAverage(Sentence sentence) {
+        sentence.replace(Cue.HOW);
+        var interpreter = new SentenceInterpreter(sentence);
+        OperationCues cues = interpreter.readCues();
+        Refusal.COMPARISON_OF_OTHER_OPERATION.applyIf(sentence.has(Cue.MOST, Cue.WHERE, Cue.WHO));
+        Decision side = decideSide(cues, cues.findMeasure(), cues.subject == Subject.MOVES, true);
+        return interpreter.build(
+                side.operation() == Operation.AVERAGE || sentence.has(Cue.TOTAL)
+                        ? side
+                        : new Decision(Rule.COMPARISON, Operation.AVERAGE, side.measure(), Optional.of(Grouping.DAY)));
+    }
+
     /** In "which month had more steps, March or April", the question word only announces the sides. */
     private static List<QuestionPart> dropQuestionWords(List<QuestionPart> parts) {
         boolean asksWhere = parts.stream().anyMatch(part -> part.is(Cue.WHERE));

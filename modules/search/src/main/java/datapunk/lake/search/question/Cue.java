@@ -59,6 +59,8 @@ public enum Cue {
     /** A word for a single record, such as "flight". */
     NOUN,
     PLURAL,
+    /** A kind of place stands for all such places, but is typed as one. */
+    SINGULAR,
     NIGHT,
     LAST_NIGHT,
     WEEKEND,

@@ -21,6 +21,9 @@ public interface NameLookup {
     /** Whether a record of a subject has these words in its title. */
     boolean hasTitle(Subject subject, String words);
 
+    /** Whether a trip has led to a place. */
+    boolean hasTripTo(String place);
+
     /** Finds the kind of place that a word such as "museums" stands for. */
     Optional<String> findPlaceKind(String word);
 

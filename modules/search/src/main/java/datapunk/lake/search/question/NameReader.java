@@ -13,6 +13,8 @@ import datapunk.lake.search.subject.RecordKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
  * "Maja" is a person in "when did I call Maja", but could be a place in "when was I at Maja's".
  */
 final class NameReader {
+    private static final Pattern EATING = Pattern.compile("(?:eat|ate|eaten|dine|dined)(?: out)?|gegessen|essen");
+
     private final TypedWords words;
     private final Sentence possible;
     private final NameLookup names;
@@ -30,11 +34,11 @@ final class NameReader {
     /** A name and its number of words. */
     record Name(Words part, int length) {}
 
-    NameReader(TypedWords words, NameLookup names) {
+    NameReader(TypedWords words, NameLookup names, boolean isClause) {
         this.words = words;
         this.names = names;
         possible = words.possible;
-        isQuestion = mayAsk();
+        isQuestion = isClause || mayAsk();
         boolean isContact = possible.has(Subject.CONTACT, Cue.HEAR)
                 || possible.has(Channel.values())
                 || possible.has(Service.values());
@@ -108,18 +112,25 @@ final class NameReader {
         return before.is(Cue.IN, Cue.TO) && phrase.is(Cue.NOUN) && phrase.is(WatchKind.FILM, Subject.POSTS);
     }
 
-    /** A kind of place is what is asked for in "which museums" and "my favourite restaurant". */
+    /** A kind of place is what is asked for in "which museums", "my favourite restaurant" and "where did I eat". */
     private Optional<Words> readPlaceKind(int start, int length, QuestionPart before) {
         int end = start + length;
         boolean describesNext =
                 end < words.size() && new Words("", words.findMeanings(end, 1)).is(Cue.NOUN, Grouping.DAY);
+        String text = words.joinFolded(start, length);
+        if (possible.has(Cue.WHERE) && EATING.matcher(text).matches()) {
+            return names.findPlaceKind("restaurant")
+                    .map(kind -> new Words(kind, Cue.PLACE_KIND, Grouping.PLACE, Cue.PLURAL));
+        }
         boolean isAsked = before.is(Cue.WHAT, Cue.HOW_MANY, Cue.TOP, Cue.DIFFERENT)
+                || (before.is(Cue.FIRST, Cue.LAST) && !before.is(Cue.GO) && possible.has(Cue.WHAT))
                 || (before.is(Subject.VISITS) && possible.has(Cue.MOST) && !possible.has(Cue.I));
         if (!isAsked || describesNext) {
             return Optional.empty();
         }
+        Cue number = text.matches(".*(?:s|en)") ? Cue.PLACE_KIND : Cue.SINGULAR;
         return names.findPlaceKind(words.joinTyped(start, length))
-                .map(kind -> new Words(kind, Cue.PLACE_KIND, Grouping.PLACE, Cue.PLURAL));
+                .map(kind -> new Words(kind, Set.copyOf(List.of(Cue.PLACE_KIND, Grouping.PLACE, Cue.PLURAL, number))));
     }
 
     private Optional<Words> chooseName(int start, int length, boolean hasUnknown, QuestionPart before) {

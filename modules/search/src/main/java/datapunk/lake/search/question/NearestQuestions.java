@@ -90,7 +90,7 @@ public final class NearestQuestions {
     }
 
     /**
-     * Drops the words from the first unknown one to the last, and the articles and prepositions before them. Nothing is
+     * Drops the words from the first unknown one to the last, and the prepositions or the related query that they belong to. Nothing is
      * left of a question that would lose the word after "I" or "how many".
      */
     private List<String> dropUnknown(List<String> unknownWords) {
@@ -102,7 +102,12 @@ public final class NearestQuestions {
         if (unknown.isEmpty()) {
             return List.of();
         }
-        List<String> kept = new ArrayList<>(chunks.subList(0, unknown.getFirst()));
+        int start = IntStream.range(0, unknown.getFirst())
+                .filter(chunk -> RelationMarker.isOrderWord(Tokens.fold(chunks.get(chunk)))
+                        && !PeriodParser.mayHaveDate(Tokens.fold(chunks.get(chunk + 1))))
+                .max()
+                .orElse(unknown.getFirst());
+        List<String> kept = new ArrayList<>(chunks.subList(0, start));
         while (!kept.isEmpty() && isIntroduction(kept.getLast())) {
             kept.removeLast();
         }
@@ -126,12 +131,13 @@ public final class NearestQuestions {
     /** Leaves out the words from one preposition or conjunction on, beginning with the last and shortest phrase. */
     private Stream<List<String>> listWithoutOnePhrase() {
         return IntStream.iterate(chunks.size() - 1, start -> start > 1, start -> start - 1)
-                .filter(start -> new Words(
-                                "",
-                                words.vocabulary
-                                        .find(Tokens.fold(chunks.get(start)))
-                                        .orElse(Set.of()))
-                        .is(PHRASE_STARTS))
+                .filter(start -> RelationMarker.isOrderWord(Tokens.fold(chunks.get(start)))
+                        || new Words(
+                                        "",
+                                        words.vocabulary
+                                                .find(Tokens.fold(chunks.get(start)))
+                                                .orElse(Set.of()))
+                                .is(PHRASE_STARTS))
                 .boxed()
                 .flatMap(start -> IntStream.rangeClosed(start + 1, Math.min(chunks.size(), start + MAX_LEFT_OUT))
                         .mapToObj(end -> Stream.concat(

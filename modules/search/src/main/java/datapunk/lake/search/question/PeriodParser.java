@@ -11,6 +11,7 @@ import java.time.Month;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.format.TextStyle;
+import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,7 @@ final class PeriodParser {
     private static final Pattern COMING = Pattern.compile("next (?:(?<count>\\d{1,3}) )?(?<name>\\p{L}+)");
     private static final Pattern PART_OF_YEAR = Pattern.compile("(q[1-4]|h[12]) (\\d{4})");
     private static final Pattern WEEK_OF_MONTH = Pattern.compile("(first|last) (?:week|woche) (?:in |im )?(.+)");
+    private static final Pattern NEIGHBOUR = Pattern.compile("(day|tag|week|woche) (before|vor|after|nach) (.+)");
     private static final Pattern SLASHES = Pattern.compile("(\\d\\d?)/(\\d\\d?)/(\\d{4})");
     private static final Pattern RELATIVE_YEAR = Pattern.compile("\\b(last|this) (?:year|jahr|jahres)\\b");
 
@@ -50,7 +52,7 @@ final class PeriodParser {
 
     /** Every date has one of these. Ordinary searches are spared the other patterns. */
     private static final Pattern DATE_WORD = Pattern.compile(
-            "\\d|day|tag|week|woch|month|monat|year|jahr|heute|gestern|quart|hal[lf]|christmas|weihn|silvester|heilig|tomorrow|morgen|mittwoch"
+            "\\d|day|tag|week|woch|month|monat|year|jahr|heute|gestern|quart|hal[lf]|christmas|weihn|silvester|heilig|nikolaus|epiphany|tomorrow|morgen|mittwoch"
                     + "|\\b(?:jan|feb|ma[eiry]|apr|ju[ln]|aug|sep|o[ck]t|nov|de[cz]|spring|frue?h|s[ou]mmer|autumn|fall|herbst|winter)");
 
     private static final Pattern ARTICLE_AT_END = Pattern.compile("(?:.* )?(?:the|of|de[mnrs]|das|die|in|im)");
@@ -155,7 +157,17 @@ final class PeriodParser {
                 .or(() -> match(WEEKDAY, text).flatMap(weekday -> parseWeekday(weekday, mayLackYear)))
                 .or(() -> parseRelative(text))
                 .or(() -> parseComing(text))
+                .or(() -> match(NEIGHBOUR, text).flatMap(this::parseNeighbour))
                 .or(() -> mayLackYear ? findNearest(text) : Optional.empty());
+    }
+
+    /** Reads "the day before Christmas Eve" and "the week after 3 May". */
+    private Optional<Days> parseNeighbour(Matcher match) {
+        ChronoUnit unit = DaysAgo.parseUnit(match.group(1));
+        return parseSingle(match.group(3), true)
+                .map(days -> match.group(2).matches("before|vor")
+                        ? new Days(days.first().minus(1, unit), days.first().minusDays(1))
+                        : new Days(days.last().plusDays(1), days.last().plus(1, unit)));
     }
 
     private Optional<Days> findNearest(String text) {

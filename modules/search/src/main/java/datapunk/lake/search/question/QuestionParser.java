@@ -4,10 +4,13 @@ import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.search.question.ParsedQuestion.Declined;
 import datapunk.lake.search.question.ParsedQuestion.Understood;
 import datapunk.lake.search.question.QuestionPart.Unknown;
+import datapunk.lake.search.question.RelationSplitter.Reading;
+import datapunk.lake.search.text.Tokens;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,8 +80,18 @@ public record QuestionParser(NameLookup names, LocalDate today, ZoneId zone) {
         if (typed.size() > MAX_WORDS) {
             return new Declined(Refusal.SEARCH_SYNTAX, List.of());
         }
+        List<TypedWords> languages = TypedWords.readInBothLanguages(typed);
+        Optional<Reading> related = new RelationSplitter(this, languages.getFirst()).read();
+        if (related.isPresent() && !related.get().yieldsToPlain()) {
+            return related.get().question();
+        }
+        ParsedQuestion plain = parsePlain(typed, languages);
+        return plain instanceof Declined && related.isPresent() ? related.get().question() : plain;
+    }
+
+    private ParsedQuestion parsePlain(List<String> typed, List<TypedWords> languages) {
         List<Declined> failures = new ArrayList<>();
-        for (TypedWords words : TypedWords.readInBothLanguages(typed)) {
+        for (TypedWords words : languages) {
             try {
                 List<QuestionPart> parts = new SentenceReader(words, names, today, zone).read();
                 List<String> unknown = parts.stream()
@@ -88,12 +101,19 @@ public record QuestionParser(NameLookup names, LocalDate today, ZoneId zone) {
                 if (unknown.isEmpty()) {
                     return interpret(parts);
                 }
-                failures.add(new Declined(Refusal.UNKNOWN_WORD, unknown));
+                failures.add(new Declined(Refusal.UNKNOWN_WORD, dropOrderWords(unknown)));
             } catch (RefusalException e) {
                 failures.add(new Declined(e.refusal(), List.of()));
             }
         }
         return failures.getFirst();
+    }
+
+    /** In "since my wedding", it is the wedding that is not known. */
+    private static List<String> dropOrderWords(List<String> unknown) {
+        return unknown.stream()
+                .filter(word -> !RelationMarker.isOrderWord(Tokens.fold(word)))
+                .toList();
     }
 
     private ParsedQuestion interpret(List<QuestionPart> read) {

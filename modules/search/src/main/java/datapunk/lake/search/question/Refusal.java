@@ -90,11 +90,11 @@ public enum Refusal {
     STAY_DURING_HOURS("when was I last at work in the evening"),
     /** "First day" without a person is the name of something. */
     END_AS_NOUN("first day at work"),
-    EVENTS_DURING_RECORD("what did I do on my last trip"),
+    EVENTS_DURING_RECORD("what did I do last in Rome"),
     AVERAGE_WITH_OTHER_QUESTION("highest average steps"),
     RECORD_OF_EACH_GROUP("my longest run per year"),
     /** The run with the highest heart rate would be found. */
-    OTHER_MEASURE_OF_LONGEST("my heart rate on my longest run"),
+    OTHER_MEASURE_OF_LONGEST("heart rate of my longest run"),
     TOP_OF_EACH_GROUP("most steps each month"),
     BEST_WITHOUT_MEASURE("my best run"),
     MOST_WITHOUT_MEASURE("most runs"),
@@ -102,7 +102,7 @@ public enum Refusal {
     NUMBER_OF_REMOVALS("how often did I move house"),
     /** The past ones would be counted. */
     APPOINTMENTS_WITHOUT_PERIOD("how many appointments do I have"),
-    CONTENT_OF_RECORD("what did I do at the Spanish lesson"),
+    CONTENT_OF_RECORD("what did I watch in Salt Roads"),
     /** The answer would have a date, but no time. */
     TIME_OF_DAY("what time did I last go to work"),
     DATE_OF_AMOUNT("when did I cycle km"),

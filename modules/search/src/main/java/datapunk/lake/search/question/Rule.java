@@ -2,6 +2,7 @@ package datapunk.lake.search.question;
 
 /** The rules that decide the operation of a question, in the order of precedence. Each example is a test. */
 public enum Rule {
+    RELATED("how far did I cycle on days when I ran"),
     COMPARISON("did I cycle or drive more in 2022"),
     NEXT("when is my next Spanish lesson"),
     FIRST_OR_LAST("when was I last in Rome"),

@@ -40,10 +40,14 @@ final class SentenceInterpreter {
     }
 
     HistoryQuery build(Decision decision) {
+        return build(decision, subject == Subject.VISITS ? refineVisits(decision) : subject);
+    }
+
+    HistoryQuery build(Decision decision, Subject chosen) {
         Days days = sentence.days;
         return new HistoryQuery(
                 decision.operation(),
-                subject == Subject.VISITS ? refineVisits(decision) : subject,
+                chosen,
                 decision.measure(),
                 decision.by(),
                 Optional.of(days.first()).filter(LocalDate.MIN::isBefore),

@@ -48,9 +48,19 @@ final class SentenceReader {
     private record Reading(QuestionPart part, int length) {}
 
     SentenceReader(TypedWords words, NameLookup lookup, LocalDate today, ZoneId zone) {
+        this(words, new NameReader(words, lookup, false), today, zone);
+    }
+
+    /** Reads the words of a related query, which need not make a question. */
+    static List<QuestionPart> readClause(TypedWords words, QuestionParser parser) {
+        return new SentenceReader(words, new NameReader(words, parser.names(), true), parser.today(), parser.zone())
+                .read();
+    }
+
+    private SentenceReader(TypedWords words, NameReader names, LocalDate today, ZoneId zone) {
         this.words = words;
         possible = words.possible;
-        names = new NameReader(words, lookup);
+        this.names = names;
         periods = new PeriodParser(today, zone, choosePreference());
         bounds = words.isGerman() ? BoundParser.GERMAN : BoundParser.ENGLISH;
     }

@@ -36,6 +36,9 @@ final class SumRules {
                     ? new Decision(Rule.TYPICAL_RECORD, Operation.AVERAGE, measure)
                     : new Decision(Rule.ONE_RECORD, Operation.LAST, measure);
         }
+        if (sentence.has(Measure.HEART_RATE)) {
+            return new Decision(Rule.TYPICAL_RECORD, Operation.AVERAGE, measure);
+        }
         if (sentence.has(Cue.DAILY_TOTAL)) {
             return new Decision(Rule.DAYS_BY_TOTAL, Operation.COUNT, measure, Optional.of(Grouping.DAY));
         }

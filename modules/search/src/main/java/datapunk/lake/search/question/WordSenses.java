@@ -29,6 +29,7 @@ final class WordSenses {
 
     void settle() {
         settleNight();
+        settleManner();
         settleDays();
         settleSenses();
         settleRecords();
@@ -46,6 +47,16 @@ final class WordSenses {
             night.meanings()
                     .removeAll(
                             isAboutSleep(sentence) ? Set.of(DayPart.NIGHT) : Set.of(Grouping.DAY, Cue.NIGHT, Cue.EACH));
+        }
+    }
+
+    /** The length of the night is all that the lake can say to "how did I sleep last week". */
+    private void settleManner() {
+        if (sentence.has(Subject.SLEEP)
+                && sentence.has(Cue.I, Cue.MY)
+                && sentence.hasPeriod()
+                && !sentence.has(Cue.BEDTIME)) {
+            sentence.replace(Cue.HOW, Cue.HOW_LONG, sentence.countDays() > 1 ? Cue.AVERAGE : Cue.TOTAL);
         }
     }
 

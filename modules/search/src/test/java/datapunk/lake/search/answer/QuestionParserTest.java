@@ -32,7 +32,10 @@ class QuestionParserTest {
             new QuestionParser(new TestNames(), LocalDate.of(2023, 6, 14), ZoneOffset.UTC);
 
     @ParameterizedTest
-    @CsvFileSource(resources = "questions.txt", delimiter = '|', quoteCharacter = '^')
+    @CsvFileSource(
+            resources = {"questions.txt", "related.txt"},
+            delimiter = '|',
+            quoteCharacter = '^')
     void understands(String question, String expected) {
         assertEquals(expected, describe(question), () -> question + " was decided by " + findDecider(question));
     }
@@ -116,7 +119,13 @@ class QuestionParserTest {
                     "than",
                     "Harbour Watch",
                     "lunch",
-                    "museums");
+                    "museums",
+                    "on days when I",
+                    "after my",
+                    "since",
+                    "on the first day of my trip",
+                    "seit meiner",
+                    "and also");
             for (int i = 0; i < 500; i++) {
                 List<String> words = new ArrayList<>();
                 for (int count = random.nextInt(6); count >= 0; count--) {
@@ -138,6 +147,7 @@ class QuestionParserTest {
         try {
             return RecordJson.write(QueryValidator.complete(understood.query())).getMap().values().stream()
                     .map(Object::toString)
+                    .map(value -> value.replaceAll("\"(operation|subject)\":|\"", ""))
                     .collect(Collectors.joining(" "));
         } catch (FaultException e) {
             assertEquals("question-invalid", e.fault().code());

@@ -44,13 +44,20 @@ final class TestNames implements NameLookup {
                     "dentist",
                     "zahnarzt",
                     "yoga class",
-                    "flight to lima"),
+                    "flight to lima",
+                    "first day at acme",
+                    "interview at initech",
+                    "knee surgery"),
+            Subject.TRIPS,
+            List.of("honeymoon", "italy with maja"),
+            Subject.WORKOUTS,
+            List.of("rome marathon"),
             Subject.SEARCHES,
             List.of("sourdough recipe"),
             Subject.PAGES,
             List.of("wikipedia org"));
     private static final Map<String, String> KINDS =
-            Map.of("museums", "museum", "museen", "museum", "restaurant", "restaurant", "gym", "gym");
+            Map.of("museums", "museum", "museen", "museum", "restaurant", "restaurant", "gym", "gym", "hotel", "hotel");
 
     @Override
     public Fit test(Cue kind, String text) {
@@ -66,7 +73,13 @@ final class TestNames implements NameLookup {
 
     @Override
     public boolean hasTitle(Subject subject, String words) {
-        return hasPart(TITLES.getOrDefault(subject, List.of()), words);
+        return TITLES.getOrDefault(subject, List.of()).stream()
+                .anyMatch(title -> Tokens.sequence(title).containsAll(Tokens.sequence(words)));
+    }
+
+    @Override
+    public boolean hasTripTo(String place) {
+        return AREAS.contains(Tokens.normalise(place)) && !place.equals("Leipzig");
     }
 
     @Override
