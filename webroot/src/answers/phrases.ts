@@ -7,6 +7,7 @@ import type { DayPart, Phrases, ValueOf } from '../words/answer-phrases'
 import { dayOf, isoOf, monthYear } from '../words/format'
 import { describeRange } from './amounts'
 import { formatClock, formatDay, isVenue, nameWeekday, translatePlace, WEEKDAYS } from './names'
+import { describeRelation, findRelated } from './relations'
 import { chooseTopic, findQuantity, isAboutStays, isDaily, lookUp } from './topics'
 
 const SERVICES: Record<ValueOf<'service'>, string> = {
@@ -101,6 +102,8 @@ export function listObjects(query: HistoryQuery): string[] {
 
 export function buildPhrases(query: HistoryQuery): Phrases {
   const { conditions } = w.answers
+  const related = findRelated(query)
+  const relation = related && describeRelation(query, buildPhrases(related), describeDays(related)).replace(/ +/g, ' ').trim()
   return {
     query,
     topic: chooseTopic(query),
@@ -108,6 +111,6 @@ export function buildPhrases(query: HistoryQuery): Phrases {
     object: joinPhrases(...listObjects(query)),
     where: joinPhrases(describeKindOfPlace(query), describePlace(query)),
     hours: describeHours(query),
-    when: joinPhrases(describeWeekdays(query), describePeriod(query), query.time && conditions.time(formatClock(query.time))),
+    when: joinPhrases(describeWeekdays(query), describePeriod(query), relation, query.time && conditions.time(formatClock(query.time))),
   }
 }

@@ -135,8 +135,13 @@ function describeComparison(answer: Answer): string {
   return comparison.equal(phrases, rows.map(({ name }) => name), [...new Set(rows.map(({ amount }) => amount))].join(', '))
 }
 
+/** Whether the question asks where the user went before or after something, so that the place is the result. */
+const asksForNearestPlace = ({ interpretation: query, name }: Answer): boolean =>
+  !!query.related && query.subject === 'visits' && (query.operation === 'first' || query.operation === 'last') && !query.place && !query.measure && !!name
+
 function composeSentence(answer: Answer): string {
   const phrases = buildPhrases(answer.interpretation)
+  if (asksForNearestPlace(answer)) return w.answers.sentences.stayed(phrases, w.answers.conditions.place(w.placeName(answer.name ?? ''), 'venue', ''))
   switch (answer.interpretation.operation) {
     case 'at': return w.answers.sentences.stayed(phrases, describeWhereabouts(listRecords(answer)))
     case 'first':
@@ -177,7 +182,7 @@ function describeValue(answer: Answer): string {
 
 /** The answer as one sentence, with `BOLD_MARK` around its result. A title ends it, and other details are in brackets. */
 export function describeAnswer(answer: Answer): string {
-  const name = nameWinner(answer)
+  const name = asksForNearestPlace(answer) ? formatDay(answer.date) : nameWinner(answer)
   const title = hasTitles(answer.interpretation) ? name : ''
   const details = [!title && name, describeValue(answer), isFromPhotos(answer) && w.life.fromPhotos].filter(Boolean).join(', ')
   const sentence = composeSentence(answer).trim().replace(/ +(?= |, |\.$)/g, '').replace(/\.$/, '')

@@ -13,7 +13,7 @@ export type AnswerRow = GroupRow | RecordRow
 export const MAX_ROWS = 1000
 
 function formatParameters(values: object): URLSearchParams {
-  return new URLSearchParams(Object.entries({ ...values, zone: hereOn(today()).zone }).map(([name, value]) => [name, name === 'sides' ? JSON.stringify(value) : String(value)]))
+  return new URLSearchParams(Object.entries({ ...values, zone: hereOn(today()).zone }).map(([name, value]) => [name, name === 'sides' || name === 'related' ? JSON.stringify(value) : String(value)]))
 }
 
 export const fetchAnswer = (query: HistoryQuery & { offset?: number; limit?: number }, signal: AbortSignal) =>

@@ -33,6 +33,19 @@ export interface Phrases {
   when: string
 }
 
+export type Order = 'before' | 'after'
+
+/** What a related query finds. */
+export interface AnchorPhrases {
+  topic: Topic
+  rank: 'first' | 'last' | 'next' | 'largest' | 'smallest' | undefined
+  isSingle: boolean
+  /** Whether it finds days rather than records. */
+  isDay: boolean
+  /** Its conditions, which follow the noun. */
+  details: string
+}
+
 /** One side of a comparison. */
 export interface SidePhrases {
   /** What sets it apart, with a preposition. */

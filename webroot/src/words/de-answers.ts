@@ -1,14 +1,16 @@
 import { conditions } from './de-answer-conditions'
 import { nouns, placeKinds, quantities } from './de-answer-nouns'
+import { relations } from './de-answer-relations'
 import { sentences } from './de-answer-sentences'
 import type { answers as english } from './en-answers'
 import { count } from './format'
 
 export const answers: typeof english = {
-  nouns, quantities, placeKinds, conditions, sentences,
+  nouns, quantities, placeKinds, conditions, relations, sentences,
 
   title: 'Antwort',
   understood: 'Verstanden als:',
+  anchor: 'Bezogen auf:',
   operations: { at: 'Aufenthaltsort', first: 'Zuerst', last: 'Zuletzt', count: 'Anzahl', total: 'Summe', average: 'Durchschnitt', largest: 'Höchstwert', rank: 'Rangliste', list: 'Liste', smallest: 'Tiefstwert', compare: 'Vergleich', next: 'Als Nächstes' },
   measures: { count: 'Anzahl', distance: 'Strecke', duration: 'Dauer', days: 'Tage', nights: 'Nächte', value: 'Wert', heart_rate: 'Herzfrequenz', energy: 'Energie', elevation: 'Anstieg' },
   directions: { sent: 'ausgehend', received: 'eingehend' },
@@ -26,6 +28,7 @@ export const answers: typeof english = {
   dataTo: (day) => `Die Daten enden am ${day}.`,
   reasons: {
     ambiguous: 'Wen oder was meinst du?', 'no-data': 'Dazu gibt es für diesen Zeitraum keine Daten.', 'no-match': 'Keiner deiner Einträge passt dazu.',
+    'no-anchor': 'Eine solche Reise, ein solcher Termin oder anderer Eintrag wurde nicht gefunden. Der Zeitraum der Frage ist deshalb unbekannt.',
     indexing: 'Deine Daten werden noch indexiert. Die Antwort erscheint dann hier.', late: 'Die Antwort wird berechnet …',
   },
   birthdaysFromCards: 'Geburtstage stammen aus den Kontaktkarten.',

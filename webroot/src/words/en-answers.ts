@@ -1,14 +1,16 @@
 import { conditions } from './en-answer-conditions'
 import { nouns, placeKinds, quantities } from './en-answer-nouns'
+import { relations } from './en-answer-relations'
 import { sentences } from './en-answer-sentences'
 import { count, plural } from './format'
 
 /** Direct answers. */
 export const answers = {
-  nouns, quantities, placeKinds, conditions, sentences,
+  nouns, quantities, placeKinds, conditions, relations, sentences,
 
   title: 'Answer',
   understood: 'Understood as:',
+  anchor: 'Refers to:',
   operations: { at: 'Location', first: 'First', last: 'Latest', count: 'Number', total: 'Total', average: 'Average', largest: 'Maximum', rank: 'Ranking', list: 'List', smallest: 'Minimum', compare: 'Comparison', next: 'Next' },
   measures: { count: 'number', distance: 'distance', duration: 'duration', days: 'days', nights: 'nights', value: 'value', heart_rate: 'heart rate', energy: 'energy', elevation: 'ascent' },
   directions: { sent: 'outgoing', received: 'incoming' },
@@ -26,6 +28,7 @@ export const answers = {
   dataTo: (day: string) => `The data ends on ${day}.`,
   reasons: {
     ambiguous: 'Which one do you mean?', 'no-data': 'There is no data on this for the period.', 'no-match': 'None of your records match.',
+    'no-anchor': 'No such trip, appointment or other record was found, so the time of the question is unknown.',
     indexing: 'Your data is still being indexed. The answer will appear here.', late: 'Calculating the answer…',
   },
   birthdaysFromCards: 'Birthdays are taken from contact cards.',

@@ -81,7 +81,7 @@ class RelatedAnswersIT {
         lake.correct(owner, new Correction.NamePlace(125683000, 556761000, "Attic", 100));
         lake.correct(owner, new Correction.NamePlace(125783000, 556861000, "Office", 100));
         lake.correct(owner, new Correction.NamePlace(125883000, 556961000, "Corner Restaurant", 100));
-        lake.correct(owner, new Correction.NamePlace(125383000, 556661000, "Iron Gym", 100));
+        lake.correct(owner, new Correction.NamePlace(125383000, 556661000, "Jern-Hål Gym", 100));
         lake.correct(owner, new Correction.NamePlace(180686000, 593293000, "Hotel Birger", 100));
         lake.correct(owner, new Correction.SetHome(listDays(1, 12), 125683000, 556761000));
         lake.correct(owner, new Correction.NameTrip(listDays(9, 10), "Honeymoon"));
@@ -139,7 +139,7 @@ class RelatedAnswersIT {
             count searches relation=during WORK                                 | 1
             at visits relation=during TALK                                      | 2019-04-02 Office, 2019-04-02 Office
             total visits place=Office relation=during TALK                      | 3600
-            first visits relation=after WORK related_days=0                     | 2019-04-02 Iron Gym
+            first visits relation=after WORK related_days=0                     | 2019-04-02 Jern-Hål Gym
             last visits relation=before TRIP                                    | 2019-04-04 Attic
             first trips relation=after TRIP                                     | 2019-04-09 Honeymoon
             last trips relation=before TRIP                                     | NO_MATCH
@@ -223,6 +223,7 @@ class RelatedAnswersIT {
     @CsvSource(delimiter = '|', textBlock = """
             how did I sleep on days when I ran                       | 21600.0
             where did I eat on days when I ran                       | Corner Restaurant=1
+            how often did I go to Jernhal after the talk             | 1
             where did I go after the talk                            | 2019-04-02 Corner Restaurant
             Which hotel did I stay at on the first night of my honeymoon? | 2019-04-09 Hotel Birger
             how far have I run since I started at Norrsken           | 24000

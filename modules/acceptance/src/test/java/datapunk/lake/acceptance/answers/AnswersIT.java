@@ -10,6 +10,7 @@ import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.acceptance.support.TwoAccounts;
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.HistoryQueryReader;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -90,7 +91,8 @@ class AnswersIT {
             strings = {
                 "where was I on 22 April 2019",
                 "how many steps did I take in Japan on Mondays",
-                "how many emails in 2019"
+                "how many emails in 2019",
+                "average steps on days when I was in Japan"
             })
     void anInterpretationAsksTheSameQuestionAgain(String text) {
         JsonObject page = new SearchClient(accounts.lake.client).search(JsonObject.of("q", text));
@@ -99,8 +101,7 @@ class AnswersIT {
         JsonObject question = answer.getJsonObject("interpretation");
         String parameters = question.stream()
                 .map(field -> field.getKey() + "="
-                        + URLEncoder.encode(
-                                field.getValue().toString().replaceAll("[\\[\\]\"]", ""), StandardCharsets.UTF_8))
+                        + URLEncoder.encode(HistoryQueryReader.toParameter(field.getValue()), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         assertEquals(answer, accounts.json(key, "/api/answers?" + parameters).getJsonObject("answer"));
         assertEquals(answer, callTool("answer_question", question).getJsonObject("answer"));

@@ -66,7 +66,11 @@ final class AnswerText {
 
     private List<String> formatReason() {
         String reason = switch (answer.getString("reason")) {
-            case "ambiguous" -> "The name is ambiguous. Ask again with one of the names below.";
+            case "ambiguous" ->
+                list("candidates").anyMatch(candidate -> candidate.containsKey("date"))
+                        ? "Several records match. Ask again with the date of one, or with \"first\" or \"last\"."
+                        : "The name is ambiguous. Ask again with one of the names below.";
+            case "no-anchor" -> "The trip, appointment or other record that the question refers to was not found.";
             case "no-data" ->
                 question.getString("subject").equals("birthdays")
                         ? "The lake has no such birthday. They come from contact cards, and yours from People > You."
@@ -76,12 +80,17 @@ final class AnswerText {
             default -> "The answer took too long. Ask again, or choose a shorter period.";
         };
         List<String> lines = new ArrayList<>(List.of(reason, formatQuestion()));
-        list("candidates").forEach(candidate -> lines.add("  " + formatName(candidate)));
+        list("candidates")
+                .forEach(candidate -> lines.add(
+                        "  " + SearchPrinter.join("  ", candidate.getString("date", ""), formatName(candidate))));
         return lines;
     }
 
     private List<String> formatAnswer() {
         List<String> lines = new ArrayList<>(List.of(formatSentence(), formatQuestion()));
+        Optional.ofNullable(answer.getJsonObject("anchor"))
+                .map(AnswerText::formatAnchor)
+                .ifPresent(lines::add);
         List<List<String>> rows = formatRows();
         if (!rows.isEmpty()) {
             lines.addAll(TextFormat.table(rows));
@@ -115,6 +124,16 @@ final class AnswerText {
                 .ifPresent(day -> lines.add("The data begins on " + day + "."));
         Optional.ofNullable(answer.getString("data_to")).ifPresent(day -> lines.add("The data ends on " + day + "."));
         return lines;
+    }
+
+    private static String formatAnchor(JsonObject anchor) {
+        String first = anchor.getString("date");
+        String last = anchor.getString("last_date");
+        String name = anchor.getString("name", "");
+        long count = anchor.getLong("count");
+        String records = count > 1 ? TextFormat.number(count, "record") + bracket(name) : name;
+        return "It refers to " + SearchPrinter.join(", ", records, first.equals(last) ? first : first + " to " + last)
+                + ".";
     }
 
     private String formatSentence() {
@@ -190,6 +209,10 @@ final class AnswerText {
                 .filter(field -> !field.getKey().endsWith("_id"))
                 .map(field -> switch (field.getKey()) {
                     case "min", "max" -> new AnswerAmounts(context).formatLimit(field.getKey());
+                    case "related" -> {
+                        JsonObject related = fields.getJsonObject("related");
+                        yield "related: (" + formatFields(related, related, ", ") + ")";
+                    }
                     case "sides" -> "sides: " + formatSides();
                     default -> field.getKey() + ": " + formatField(fields.getValue(field.getKey()));
                 })

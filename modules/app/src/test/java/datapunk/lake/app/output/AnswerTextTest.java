@@ -25,6 +25,9 @@ class AnswerTextTest {
             'operation':'compare','subject':'moves','sides':[{'mode':'bus'},{'mode':'car'}] | 'unit':'m','rows':[{'name':'bus','value':5},{'name':'car','value':5}] | There is a tie between bus and car.
             'operation':'compare','subject':'moves','sides':[{'mode':'bus'},{'mode':'car'}] | 'unit':'m' | sides: mode: bus vs mode: car
             'operation':'at','subject':'visits' | 'rows':[{'name':'Berlin','town':'Berlin','date':'2023-10-31','start':'2023-10-31T12:00:00Z','from_photos':true}] | You were in Berlin.
+            'operation':'total','subject':'steps','related':{'subject':'trips','place':'Japan','place_id':'JP'},'relation':'during' | 'value':9 | related: (subject: trips, place: Japan) · relation: during
+            'operation':'total','subject':'steps' | 'anchor':{'name':'Tokyo','date':'2019-04-01','last_date':'2019-04-09','count':1} | It refers to Tokyo, 2019-04-01 to 2019-04-09.
+            'operation':'total','subject':'steps' | 'anchor':{'name':'Run','date':'2019-04-01','last_date':'2019-04-01','count':2} | It refers to 2 records (Run), 2019-04-01.
             'operation':'count','subject':'days' | 'value':3,'unit':'day','from_photos':2 | It includes 2 days known only from photos.
             'operation':'list','subject':'homes' | 'rows':[{'name':'Leipzig','date':'2010-01-01','start':'2009-12-31T23:00:00Z','end':'2013-12-31T23:00:00Z','zone':'Europe/Berlin'}] | 2010-01-01 to 2013-12-31
             """)
@@ -38,6 +41,8 @@ class AnswerTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'unanswered':{'reason':'no-anchor','interpretation':{'subject':'steps'}} | The trip, appointment or other record that the question refers to was not found. Understood as subject: steps
+            'unanswered':{'reason':'ambiguous','interpretation':{'subject':'steps'},'candidates':[{'name':'Tokyo','date':'2019-04-01'}]} | Several records match. Ask again with the date of one, or with "first" or "last". Understood as subject: steps   2019-04-01  Tokyo
             'not_understood':{'words':[]} | The question could not be answered in this form.
             'not_understood':{'words':['red','wet']} | The words "red", "wet" could not be understood in this question.
             'not_understood':{'words':['red'],'suggestion':'my last run'} | The word "red" could not be understood in this question. You could ask: my last run

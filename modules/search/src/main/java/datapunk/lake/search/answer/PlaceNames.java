@@ -152,16 +152,26 @@ final class PlaceNames {
 
     /** Finds a name, or a name within the area that follows it after a comma. */
     List<PlaceMatch> find(String text) throws IOException {
-        List<PlaceMatch> whole = find(Tokens.normalise(text), _ -> true, "");
+        List<PlaceMatch> whole = findAnySpelling(text, _ -> true, "");
         int comma = text.lastIndexOf(',');
         if (!whole.isEmpty() || comma < 0) {
             return whole.isEmpty() ? findById(text) : whole;
         }
         String area = Tokens.normalise(text.substring(comma + 1));
-        return find(
-                Tokens.normalise(text.substring(0, comma)),
-                locality -> listNames(locality).contains(area),
-                text.substring(comma));
+        return findAnySpelling(
+                text.substring(0, comma), locality -> listNames(locality).contains(area), text.substring(comma));
+    }
+
+    /** "Sensoji" is tried as "senso ji" if nothing has the name as it was typed. */
+    private List<PlaceMatch> findAnySpelling(String text, Predicate<Locality> within, String suffix)
+            throws IOException {
+        List<PlaceMatch> found = find(Tokens.normalise(text), within, suffix);
+        if (found.isEmpty()) {
+            for (List<String> words : data.openIndex().snapshot().getSpellings().listOthers(Tokens.sequence(text))) {
+                found = found.isEmpty() ? find(String.join(" ", words), within, suffix) : found;
+            }
+        }
+        return found;
     }
 
     /** The first rule that finds anything decides: an area, a category, a whole name, part of a name, and then a synonym. */
