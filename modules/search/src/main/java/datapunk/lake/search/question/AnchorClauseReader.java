@@ -2,13 +2,13 @@ package datapunk.lake.search.question;
 
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.HistoryConditions.Mode;
+import datapunk.lake.bus.search.HistoryConditions.Sport;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.HistoryQueryReader;
-import datapunk.lake.search.question.QuestionPart.Bound;
 import datapunk.lake.search.question.QuestionPart.Clock;
 import datapunk.lake.search.question.QuestionPart.Unknown;
 import datapunk.lake.search.question.QuestionPart.Words;
@@ -45,7 +45,7 @@ final class AnchorClauseReader {
 
     private static final Pattern MOVING_HOUSE = Pattern.compile(".*\\b(?:mov\\w+|relocat\\w+|\\w*gezogen|umzug)\\b.*");
     private static final Pattern STARTING_AT = Pattern.compile(
-            "(?:(?:i|ich|my|mein\\w+) )?(?:(?:(?:started|began|starting|start)(?: working| work| my job| my new job)? (?:at|bei)|joined|joining) (.+)"
+            "(?:(?:i|ich|my|mein\\w+) )?(?:(?:(?:started|began|starting|start)(?: working| work| my job| my new job)? (?:at|bei)|(?:first day|ersten (?:arbeits)?tag) (?:at|bei)|joined|joining) (.+)"
                     + "|bei (.+?) (?:zu arbeiten )?(?:angefangen|begonnen)(?: habe?)?)");
 
     /** One of these tells the first day in a job from the interview. */
@@ -80,7 +80,7 @@ final class AnchorClauseReader {
                 .anyMatch(form -> form.matcher(word).matches());
         if (marker.has(Trait.PREPOSITION)) {
             return hasArticle
-                    || words.folded.get(start - 1).equals("beim")
+                    || words.folded.get(start - 1).matches("at|beim|im")
                     || words.findMeanings(start, 1).contains(Subject.TRIPS);
         }
         return hasArticle || !marker.has(Trait.NEEDS_ARTICLE);
@@ -156,7 +156,7 @@ final class AnchorClauseReader {
             if (!isClause(parts)) {
                 return Optional.empty();
             }
-            if (marker.has(Trait.EACH_DAY) || parts.stream().anyMatch(part -> part instanceof Bound)) {
+            if (marker.has(Trait.EACH_DAY) || marker.has(Trait.ONE_DAY)) {
                 parts.add(new Words("days", Measure.DAYS));
             }
             if (marker.has(Trait.ONE_DAY)) {
@@ -168,7 +168,6 @@ final class AnchorClauseReader {
         }
     }
 
-    /** A clause without "I" ends with its noun, or with the names and dates that follow it. */
     private boolean isClause(List<QuestionPart> parts) {
         long persons = parts.stream().filter(part -> part.is(Cue.I)).count();
         boolean asks = parts.stream()
@@ -184,15 +183,32 @@ final class AnchorClauseReader {
                 || parts.getLast().is(Cue.MY)) {
             return false;
         }
-        int noun = IntStream.range(0, parts.size())
-                .filter(part -> parts.get(part).is(Cue.NOUN, Cue.TITLE_NAME))
+        if (persons == 1) {
+            // A German clause ends with its auxiliary verb, and what follows belongs to the main part.
+            return !words.isGerman()
+                    || parts.stream()
+                            .dropWhile(part -> !part.is(Cue.PAST))
+                            .skip(1)
+                            .noneMatch(Words.class::isInstance);
+        }
+        return marker.has(Trait.CONJUNCTION) || endsWithNounPhrase(parts);
+    }
+
+    /** Only names, dates and limits may follow the last noun, or else the first word for a subject. */
+    private static boolean endsWithNounPhrase(List<QuestionPart> parts) {
+        int head = IntStream.range(0, parts.size())
+                .filter(part -> parts.get(part).is(Cue.NOUN, Cue.TITLE_NAME, Subject.STEPS, Subject.SLEEP))
                 .max()
-                .orElse(parts.size() - 1);
-        return persons == 1
-                || (!parts.getLast().is(PREPOSITIONS)
-                        && parts.stream()
-                                .skip(noun + 1L)
-                                .allMatch(part -> !(part instanceof Words) || part.is(PREPOSITIONS) || part.is(NAMES)));
+                .orElseGet(() -> (int) parts.stream()
+                        .takeWhile(part -> !part.is(Sport.values())
+                                && !part.is(Mode.values())
+                                && !part.is(Subject.values())
+                                && !part.is(Cue.PLACE_NAME, Cue.WORK))
+                        .count());
+        return !parts.getLast().is(PREPOSITIONS)
+                && parts.stream()
+                        .skip(head + 1L)
+                        .allMatch(part -> !(part instanceof Words) || part.is(PREPOSITIONS) || part.is(NAMES));
     }
 
     private Optional<AnchorClause> interpret(Sentence sentence, String text) {

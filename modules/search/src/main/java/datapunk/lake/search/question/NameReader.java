@@ -123,6 +123,7 @@ final class NameReader {
                     .map(kind -> new Words(kind, Cue.PLACE_KIND, Grouping.PLACE, Cue.PLURAL));
         }
         boolean isAsked = before.is(Cue.WHAT, Cue.HOW_MANY, Cue.TOP, Cue.DIFFERENT)
+                || words.joinFolded(0, start).endsWith("name of the")
                 || (before.is(Cue.FIRST, Cue.LAST) && !before.is(Cue.GO) && possible.has(Cue.WHAT))
                 || (before.is(Subject.VISITS) && possible.has(Cue.MOST) && !possible.has(Cue.I));
         if (!isAsked || describesNext) {

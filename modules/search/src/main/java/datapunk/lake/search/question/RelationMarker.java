@@ -41,7 +41,9 @@ record RelationMarker(Kind kind, Optional<String> days, Set<Trait> traits, int l
         /** "When" must be followed by "I". */
         NEEDS_VERB,
         /** A common preposition, which introduces only a trip or a definite record. */
-        PREPOSITION
+        PREPOSITION,
+        /** "Calls from the office" do not say where the user was. */
+        ORIGIN
     }
 
     /** Lists the markers that begin at a word, the longest first. */

@@ -12,6 +12,7 @@ import datapunk.lake.bus.search.HistoryRelation.Kind;
 import datapunk.lake.search.question.QuestionPart.Period;
 import datapunk.lake.search.question.QuestionPart.Words;
 import datapunk.lake.search.question.RelationMarker.Trait;
+import datapunk.lake.search.subject.RecordKind;
 import datapunk.lake.search.syntax.Dates.Days;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -44,13 +45,7 @@ final class RelationRules {
         if (!own.hasPeriod()) {
             parts.add(choice.isShort() ? ONE_DAY : MANY_DAYS);
         }
-        // Heart rate and energy are known by the day, except those of a workout.
-        if (marker.kind() == Kind.DURING
-                && anchor.isAbout(Subject.WORKOUTS)
-                && own.has(HealthKind.HEART_RATE, HealthKind.ACTIVE_ENERGY)) {
-            Refusal.OTHER_MEASURE_OF_LONGEST.applyIf(own.has(Cue.MOST));
-            parts.add(new Words("workouts", Subject.WORKOUTS, Cue.MY));
-        }
+        settleSubject(own, choice);
         boolean comparesAnchors = namesOtherDays || marker.has(Trait.BOTH_SIDES) || own.has(Cue.MORE);
         if (own.has(Cue.CONNECTORS) || (own.has(Cue.COMPARE) && !comparesAnchors)) {
             Refusal.COMPARISON_WITHOUT_SIDES.applyIf(namesOtherDays || marker.has(Trait.BOTH_SIDES));
@@ -70,7 +65,30 @@ final class RelationRules {
                 .or(() -> decidePlaces(interpreter.readCues()))
                 .map(interpreter::build)
                 .orElseGet(() -> interpreter.interpret().query());
+        // "Photos from my trip" is a search, as "photos in Rome" is.
+        boolean isSearchable = query.subject() == Subject.PHOTOS
+                || query.subject() == Subject.CONTACT
+                || RecordKind.of(query.subject()).isPresent();
+        Refusal.KEYWORDS_ONLY.applyIf(isSearchable
+                && query.operation() == Operation.COUNT
+                && !own.has(Cue.QUESTION_WORDS)
+                && !own.has(Cue.TOTAL)
+                && !own.isYesOrNo());
         return relate(refineAmount(query, sentence, choice), relation);
+    }
+
+    private void settleSubject(Sentence own, RelationChoice choice) {
+        // Heart rate and energy are known by the day, except those of a workout.
+        if (marker.kind() == Kind.DURING
+                && anchor.isAbout(Subject.WORKOUTS)
+                && own.has(HealthKind.HEART_RATE, HealthKind.ACTIVE_ENERGY)) {
+            Refusal.OTHER_MEASURE_OF_LONGEST.applyIf(own.has(Cue.MOST));
+            parts.add(new Words("workouts", Subject.WORKOUTS, Cue.MY));
+        }
+        if (own.has(Cue.WHERE, Cue.PLACE_KIND) && choice.isShort()) {
+            // "Where did I sleep" asks for stays, and "übernachtet" counts no nights here.
+            parts.replaceAll(part -> part.is(Subject.SLEEP, Cue.NIGHT) ? new Words("stayed", Subject.VISITS) : part);
+        }
     }
 
     /** Replaces the period that stood for the anchor. */

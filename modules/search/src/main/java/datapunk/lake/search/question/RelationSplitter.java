@@ -1,5 +1,6 @@
 package datapunk.lake.search.question;
 
+import datapunk.lake.bus.search.HistoryConditions.Channel;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
@@ -83,7 +84,7 @@ final class RelationSplitter {
             List<String> rest = new ArrayList<>(words.typed);
             rest.subList(start, end).clear();
             var main = new TypedWords(words.vocabulary, rest);
-            if (!new NameReader(main, parser.names(), false).isQuestion() && !main.possible.has(Cue.PLURAL)) {
+            if (!new NameReader(main, parser.names(), false).isQuestion()) {
                 continue;
             }
             var clause = new TypedWords(words.vocabulary, words.typed.subList(from, end));
@@ -118,9 +119,17 @@ final class RelationSplitter {
             return saysBoth || marker.length() > 1 || !areTwoPlaces;
         }
         boolean isPlace = anchor.isAbout(Subject.VISITS) && !anchor.isDefinite() && !anchor.hasWinner();
-        return !marker.has(Trait.PREPOSITION)
-                || isMeasureOfWorkout(main)
-                || !(isPlace || anchor.isAbout(main.subject()));
+        if (isPlace && marker.has(Trait.PREPOSITION)) {
+            // Other subjects take a place by themselves. "Emails at work" may be those of a job, and Maja may be at
+            // hers.
+            return main.conditions()
+                            .channel()
+                            .filter(Set.of(Channel.CALL, Channel.CHAT)::contains)
+                            .isPresent()
+                    && !main.conditions().hasPerson()
+                    && !marker.has(Trait.ORIGIN);
+        }
+        return !marker.has(Trait.PREPOSITION) || isMeasureOfWorkout(main) || !anchor.isAbout(main.subject());
     }
 
     private boolean yieldsToPlain(HistoryQuery main, RelationMarker marker, AnchorClause anchor) {
