@@ -9,6 +9,8 @@ import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.PeopleApi;
+import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchRequest.Mode;
@@ -25,6 +27,7 @@ import datapunk.lake.search.people.VisibleRecords;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Requests;
 import datapunk.lake.search.query.Search;
+import datapunk.lake.search.quote.QuoteFinder;
 import datapunk.lake.search.vector.Embedder;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -37,7 +40,7 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Answers the calls of {@link SearchApi} and {@link PeopleApi} on a few threads, and reports the health of search. */
+/** Answers {@link SearchApi}, {@link QuotesApi} and {@link PeopleApi} on a few threads, and reports its health. */
 final class SearchVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(SearchVerticle.class.getName());
     private static final int THREADS = 4;
@@ -51,6 +54,8 @@ final class SearchVerticle extends VerticleBase {
     private final RequestThreads threads = new RequestThreads("search", THREADS);
     /** Searches that need a model that is loading wait here, so that they hold up no others. */
     private final RequestThreads waiting = new RequestThreads("search-waiting", 1);
+    /** Quotes have their own threads, so that no search waits for them. */
+    private final RequestThreads quoting = new RequestThreads("search-quotes", 2);
 
     private interface Work<T> {
         T run(Account account) throws IOException;
@@ -76,6 +81,7 @@ final class SearchVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         bus.answer(SearchApi.SEARCH, this::search);
+        bus.answer(QuotesApi.FIND, this::findQuotes);
         bus.answer(ImmichSearchApi.SEARCH, new ImmichSearch(bus, accounts, threads)::search);
         bus.answer(
                 SearchApi.READ,
@@ -136,6 +142,21 @@ final class SearchVerticle extends VerticleBase {
                 var search = new Search(request, snapshot, account.rosters());
                 return accounts.getModel()
                         .use(request.owner(), (vectors, embedder) -> search.run(vectors, embedder, scope));
+            }
+        });
+    }
+
+    private Future<Quotes> findQuotes(SearchRequest request) {
+        Requests.check(request);
+        if (!QuoteFinder.accepts(request)) {
+            return Future.succeededFuture(Quotes.NONE);
+        }
+        RequestScope scope = RequestScope.current();
+        return submit(quoting, request.owner(), account -> {
+            scope.requireOpen();
+            try (IndexSnapshot snapshot = account.index().forSearch()) {
+                var finder = new QuoteFinder(new Search(request, snapshot, account.rosters()).selectTexts(), scope);
+                return accounts.getModel().use(request.owner(), finder::find);
             }
         });
     }
@@ -208,6 +229,6 @@ final class SearchVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return Future.join(threads.stop(vertx), waiting.stop(vertx));
+        return Future.join(threads.stop(vertx), waiting.stop(vertx), quoting.stop(vertx));
     }
 }

@@ -260,12 +260,14 @@ final class WebRoutes {
                 "/api/search/record",
                 "/api/search/status",
                 SearchRoutes.IMMICH,
+                SearchRoutes.QUOTES,
                 AnswerRoutes.PATH,
                 AnswerRoutes.SUGGESTIONS)) {
             router.get(path).handler(SignInHandler::admitKeys);
         }
         router.post("/api/search").handler(SignInHandler::admitKeys);
         router.post(SearchRoutes.IMMICH).handler(SignInHandler::admitKeys);
+        router.post(SearchRoutes.QUOTES).handler(SignInHandler::admitKeys);
         PeopleRoutes.admitKeys(router);
         router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {

@@ -1343,6 +1343,7 @@ paths:
         - {name: like, in: query, description: 'The ID of a result, to find similar ones.', schema: {type: string}}
         - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
         - {name: answer, in: query, description: 'Whether to add `answer`, `unanswered` or `not_understood` to the first page if `q` is a question.', schema: {type: boolean, default: true}}
+        - {name: quotes, in: query, description: 'Whether to add `quotes` to the first page if `q` is a question without an answer. By default, the same as `answer`.', schema: {type: boolean}}
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1362,6 +1363,45 @@ paths:
             example: {q: hotel booking, kind: [mail], limit: 5}
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/quotes:
+    get:
+      tags: [search]
+      operationId: findQuotes
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Find the passages of emails, documents, notes and chats that answer a question best.
+      description: |
+        These are the `quotes` of `/api/search`, for a client that shows its results first. The route does not check
+        whether the question has an exact answer. Keywords that are no question get an empty list.
+      parameters:
+        - {name: q, in: query, description: 'A question in English or German.', schema: {type: string, maxLength: 4000}}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: zone, in: query, description: Time zone for dates in `q`., schema: {type: string, default: UTC}}
+        - {name: kind, in: query, description: As in `/api/search`., schema: {type: string}}
+        - {name: person, in: query, description: As in `/api/search`., schema: {type: string}}
+        - {name: linked, in: query, description: As in `/api/search`., schema: {type: boolean, default: false}}
+        - {name: place, in: query, description: As in `/api/search`., schema: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/Quotes'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [search]
+      operationId: findQuotesWithBody
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Find the passages that answer a question, with the parameters in a JSON body.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: The parameters of `GET /api/search/quotes`.
+            example: {q: what is my membership number}
+      responses:
+        '200': {$ref: '#/components/responses/Quotes'}
         default: {$ref: '#/components/responses/Problem'}
   /api/search/immich:
     get:
@@ -6187,6 +6227,15 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Folders'}
+    Quotes:
+      description: Up to three passages, the best first.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [quotes]
+            properties:
+              quotes: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/Quote'}}
     ImmichResults:
       description: The closest photos, the best first.
       content:
@@ -9317,21 +9366,37 @@ components:
         person: {type: string, description: 'The first person, such as the sender.'}
         town: {type: string, description: 'Where you were at the time, or where the place is.'}
         country: {type: string, description: ISO 3166-1 alpha-2.}
-        document:
-          type: object
-          description: Present if the snippet comes from the text of a document or of an email's attachment.
-          required: [id, name]
-          properties:
-            id: {$ref: '#/components/schemas/DocumentId'}
-            name: {type: string}
-            page: {type: integer, minimum: 1, description: Absent if the file has no pages.}
+        document: {$ref: '#/components/schemas/FoundDocument'}
         place_id: {type: string, description: 'The ID in `/api/places` of a derived place, or of the place of a note.'}
+    Quote:
+      type: object
+      description: A passage that fits a question. It need not answer it.
+      required: [id, date, text, highlights, kind, source, title]
+      properties:
+        id: {type: string, description: The ID of its record as a search result.}
+        date: {type: [string, 'null'], format: date, description: The local day of the record.}
+        text: {type: string, maxLength: 300, description: 'A verbatim part of the record''s text, with single spaces for all white space.'}
+        highlights: {$ref: '#/components/schemas/Highlights'}
+        kind: {type: string, description: '`message`, `document`, `note` or `chat`.'}
+        source: {type: string, description: '`lake` for your own note.'}
+        title: {type: string, description: 'The title of the record, or empty.'}
+        person: {type: string, description: 'The first person, such as the sender.'}
+        document: {$ref: '#/components/schemas/FoundDocument'}
+    FoundDocument:
+      type: object
+      description: Present if the excerpt comes from the text of a document or of an email's attachment.
+      required: [id, name]
+      properties:
+        id: {$ref: '#/components/schemas/DocumentId'}
+        name: {type: string}
+        page: {type: integer, minimum: 1, description: Absent if the file has no pages.}
     SearchResults:
       type: object
       required: [results, next, mode, total, counts, text, filters, corrections, indexing]
       properties:
         answer: {$ref: '#/components/schemas/HistoryAnswer'}
         unanswered: {$ref: '#/components/schemas/Unanswered'}
+        quotes: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/Quote'}, description: 'The passages for a question without an answer, the best first. Absent if there are none.'}
         corrected_question: {type: string, description: 'The question as it was read, if it had typos. They are also in `corrections`.'}
         not_understood:
           type: object

@@ -36,6 +36,8 @@ class KeyVerticleTest {
             "POST /api/search",
             "GET /api/search/immich",
             "POST /api/search/immich",
+            "GET /api/search/quotes",
+            "POST /api/search/quotes",
             "GET /api/search/record",
             "GET /api/answers",
             "GET /api/answers/suggestions",

@@ -22,6 +22,7 @@ import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.ModelsApi;
 import datapunk.lake.bus.search.PeopleApi;
+import datapunk.lake.bus.search.QuotesApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchIndexesApi;
 import datapunk.lake.bus.store.KeyApi;
@@ -85,6 +86,7 @@ class PinnedResponsesTest {
             PeopleApi.class,
             PlaceNameApi.class,
             PurgeApi.class,
+            QuotesApi.class,
             RemovalApi.class,
             SearchApi.class,
             SessionApi.class,

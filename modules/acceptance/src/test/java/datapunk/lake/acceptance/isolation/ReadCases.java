@@ -41,6 +41,7 @@ final class ReadCases {
             GET /api/listening?place={town} | {word}
             GET /api/search?q=ramen | {word}
             GET /api/search?person=holm | {word}
+            GET /api/search/quotes?q=whose+soup+is+ready | {word}
             GET /api/search/record?id={result} | {word}
             GET /api/search?q=which+countries+have+I+visited | {awayCountry}
             GET /api/answers?operation=rank&subject=visits&by=place | {word}
@@ -163,6 +164,7 @@ final class ReadCases {
                 .map(line -> line.split(" \\| ", 2))
                 .forEach(read -> all.add(new Read(Request.of(read[0]), read[1])));
         all.add(new Read(Request.of("POST /api/search", "{'q':'ramen'}"), "{word}"));
+        all.add(new Read(Request.of("POST /api/search/quotes", "{'q':'whose soup is ready'}"), "{word}"));
         all.add(new Read(Request.of("GET /api/people?linked=true&sort=recent").using("apiKey"), "{word}"));
         all.add(new Read(Request.of("GET /api/search/status").using("session"), "'indexed':{indexed},"));
         all.add(new Read(Request.of("GET /api/session").using("session"), "'id':{number},"));

@@ -9,6 +9,7 @@ final class ToolCases {
     /** A tool, its arguments and its marker on each line. */
     private static final String CALLS = """
             search | {'query':'ramen'} | {word}
+            search | {'query':'whose soup is ready'} | 'text':'The soup of {word} is ready.'
             get_record | {'id':'{result}'} | The soup of {word}
             answer_question | {'operation':'rank','subject':'visits','by':'place'} | {word}
             get_day | {'date':'2019-04-02'} | {word}

@@ -99,6 +99,22 @@ class SearchAccessIT {
     }
 
     @Test
+    void aQuestionGetsQuotesOfTheKeysKindsUnlessTheyAreLeftOut() {
+        String question = "q=" + encoded("For how many nights is the hotel booking?");
+        assertEquals(List.of("Three nights."), column(search(all, question), "quotes", "text"));
+        assertEquals(
+                List.of("Three nights."),
+                column(accounts.json(all, "/api/search/quotes?" + question), "quotes", "text"));
+        for (String token : List.of(web, TwoAccounts.OTHER)) {
+            assertFalse(search(token, question).containsKey("quotes"));
+        }
+        for (String without : List.of("&quotes=false", "&answer=false")) {
+            assertFalse(search(all, question + without).containsKey("quotes"));
+        }
+        assertEquals(400, get(all, "/api/search/quotes").statusCode());
+    }
+
+    @Test
     void correctionsSuggestOnlyWordsThatTheCallerMayRead() {
         assertEquals(List.of("booking"), column(search(all, "q=bookimg"), "corrections", "suggestion"));
         assertEquals(List.of(), column(search(web, "q=bookimg"), "corrections", "suggestion"));
@@ -222,6 +238,10 @@ class SearchAccessIT {
             String id = found.replaceFirst("(?s).*\n  ID (\\S+).*", "$1");
             String shown = program.run("search", "--show", id).out();
             assertTrue(shown.contains("small") && shown.contains("ramen shop.") && !shown.contains("\033"), shown);
+
+            String quoted = program.run("search", "for how many nights is the hotel booking")
+                    .out();
+            assertTrue(quoted.matches("(?s).*Passages.*Three nights\\..*Results:.*"), quoted);
 
             JsonObject key = program.run("keys", "add", "Script", "--kinds", "calendar", "--json")
                     .json();

@@ -28,14 +28,21 @@ public final class SearchPrinter {
         this.zone = zone;
     }
 
-    /** Prints the answer to a question, a page of results, and how the query was understood. */
+    /** Prints the answer or the quotes for a question, a page of results, and how the query was understood. */
     public void results(JsonObject page) {
         List<String> answer = AnswerText.format(page);
         if (!answer.isEmpty()) {
             answer.forEach(out::say);
-            if (page.getLong("total") == 0 && !page.containsKey("not_understood")) {
+            if (page.getLong("total") == 0 && !page.containsKey("not_understood") && !page.containsKey("quotes")) {
                 return;
             }
+            out.say("");
+        }
+        if (page.containsKey("quotes")) {
+            out.say("Passages that may answer the question:");
+            out.say("");
+            objects(page, "quotes").forEach(quote -> printRecord(quote, "text"));
+            out.say("Results:");
             out.say("");
         }
         List<JsonObject> results = objects(page, "results");
@@ -85,6 +92,10 @@ public final class SearchPrinter {
     }
 
     private void printResult(JsonObject result) {
+        printRecord(result, "snippet");
+    }
+
+    private void printRecord(JsonObject result, String excerptField) {
         out.say(join(
                 " · ",
                 result.getString("date", ""),
@@ -92,14 +103,14 @@ public final class SearchPrinter {
                 result.containsKey("cancelled") ? "cancelled" : "",
                 result.getString("person", ""),
                 join(", ", result.getString("town", ""), result.getString("country", ""))));
-        highlighted(result.getString("title"), result.getJsonArray("title_highlights"));
+        highlighted(result.getString("title"), result.getJsonArray("title_highlights", new JsonArray()));
         if (result.getValue("document") instanceof JsonObject document) {
             String number = document.getValue("page") == null ? "" : ", page " + document.getValue("page");
             String id = document.getString("id");
             String ownId = id.equals(result.getString("id")) ? "" : " (ID " + id + ")";
             out.say(INDENT + "In " + document.getString("name") + number + ownId);
         }
-        highlighted(result.getString("snippet"), result.getJsonArray("highlights"));
+        highlighted(result.getString(excerptField), result.getJsonArray("highlights"));
         out.say(INDENT + "ID " + result.getString("id"));
         out.say("");
     }

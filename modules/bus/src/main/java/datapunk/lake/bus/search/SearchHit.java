@@ -54,7 +54,7 @@ public record SearchHit(
             highlights = List.copyOf(highlights);
         }
 
-        private List<List<Integer>> toPairs() {
+        List<List<Integer>> toPairs() {
             return highlights.stream()
                     .map(range -> List.of(range.start(), range.end()))
                     .toList();

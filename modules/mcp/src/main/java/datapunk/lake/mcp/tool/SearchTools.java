@@ -3,6 +3,8 @@ package datapunk.lake.mcp.tool;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
+import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
@@ -38,7 +40,8 @@ public final class SearchTools {
             filters or both. If the result has next_cursor, there are more. Use get_record for a whole text. If the query \
             is a question that the lake understands, the result also has answer or unanswered, as in answer_question, \
             and corrected_question if it had typos. If a question is declined, not_understood has the words to blame \
-            and may suggest the nearest one, which asks something else.""",
+            and may suggest the nearest one, which asks something else. A question without an answer may get quotes: \
+            verbatim passages that fit it best, but need not answer it.""",
             Tool.ANY_KIND,
             new InputSchema()
                     .text(
@@ -121,9 +124,33 @@ public final class SearchTools {
         Future<SearchAnswer> outcome = view.bus()
                 .ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, 0), view.request())
                 .otherwise(SearchAnswer.NONE);
+        Future<Quotes> quotes =
+                view.bus().ask(QuotesApi.FIND, request, view.request()).otherwise(Quotes.NONE);
         SearchResults found =
                 view.bus().ask(SearchApi.SEARCH, request, view.request()).await();
-        return RecordJson.write(outcome.await()).mergeIn(results(found, zone));
+        JsonObject result = RecordJson.write(outcome.await());
+        if (QuotesApi.areWanted(outcome.await()) && !quotes.await().quotes().isEmpty()) {
+            result.put(
+                    "quotes",
+                    new JsonArray(quotes.await().quotes().stream()
+                            .map(SearchTools::describeQuote)
+                            .toList()));
+        }
+        return result.mergeIn(results(found, zone));
+    }
+
+    private static JsonObject describeQuote(QuotesApi.Quote quote) {
+        JsonObject result = JsonObject.of("id", quote.id(), "kind", quote.kind(), "text", quote.text());
+        quote.date().ifPresent(date -> result.put("date", date.toString()));
+        Results.putText(result, "title", quote.title());
+        Results.putText(result, "person", quote.person());
+        quote.document().ifPresent(document -> putDocument(result, document));
+        return result;
+    }
+
+    private static void putDocument(JsonObject result, SearchHit.Document document) {
+        Results.putText(result, "attachment", document.id().number() == 0 ? "" : document.name());
+        document.page().ifPresent(page -> result.put("page", page));
     }
 
     private static JsonObject results(SearchResults found, ZoneId zone) {
@@ -206,10 +233,7 @@ public final class SearchTools {
             result.put("cancelled", true);
         }
         Results.putText(result, "snippet", hit.snippet().value());
-        hit.document().ifPresent(document -> {
-            Results.putText(result, "attachment", document.id().number() == 0 ? "" : document.name());
-            document.page().ifPresent(page -> result.put("page", page));
-        });
+        hit.document().ifPresent(document -> putDocument(result, document));
         Results.putText(result, "person", hit.person());
         Results.putText(result, "town", hit.where().town());
         Results.putText(result, "country", hit.where().country());

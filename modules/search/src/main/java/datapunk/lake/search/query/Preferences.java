@@ -1,5 +1,6 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.syntax.ParsedQuery;
 import java.io.IOException;
 import java.util.Comparator;
@@ -17,11 +18,15 @@ final class Preferences {
     private static final int RANK_OFFSET = 2;
     private static final float WEIGHT = 0.5f;
 
+    /** These kinds match the name of their town as a word, which must not count twice. */
+    private static final long LOCATED = Kinds.of("place") | Kinds.of("trip") | Kinds.of("media");
+
     private Preferences() {}
 
     /** Reorders the best results. {@code preferred} matches a part of what {@code all} matches. */
     static Fusion promote(Fusion fusion, Query words, Matcher all, Matcher preferred) throws IOException {
-        List<Candidate> promoted = Fusion.bestByWords(preferred, words);
+        List<Candidate> promoted = Fusion.bestByWords(
+                new Matcher(preferred.snapshot(), preferred.filter().andKinds(~LOCATED)), words);
         if (promoted.isEmpty()) {
             return fusion;
         }

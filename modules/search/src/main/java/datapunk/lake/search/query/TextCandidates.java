@@ -16,7 +16,6 @@ import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.text.Highlighter;
 import datapunk.lake.search.text.Language;
 import datapunk.lake.search.vector.AccountVectors;
-import datapunk.lake.search.vector.Coverage.Neighbour;
 import datapunk.lake.search.vector.Embedder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,17 +88,6 @@ public final class TextCandidates {
                 && meaning.state() == State.ON
                 && !embedder.isLoading()
                 && meaning.knows(language, List.of());
-    }
-
-    /** Finds the records that are nearest to a vector. */
-    public List<Integer> findByMeaning(AccountVectors vectors, float[] question, int limit) throws IOException {
-        return vectors
-                .coverage(matcher.snapshot().reader())
-                .nearest(question, matcher.bits(constrain().build()), limit)
-                .stream()
-                .limit(limit)
-                .map(Neighbour::doc)
-                .toList();
     }
 
     /** Whether a record was made at the place or in the period of one of the question's preferences. */

@@ -23,7 +23,7 @@ public final class QuestionForm {
     private static final String LEAD = "(?:(?:and|so|hey|please|about|after|at|by|during|for|from|in|on|since|to|under"
             + "|until|with|und|bitte|ab|an|am|auf|aus|bei|bis|fur|mit|nach|seit|uber|um|unter|von|vor|zu) ){0,2}";
     private static final String INVERSION = "(?:(?:am|are|is|were|do|does|did|have|has|had|can|could|should|must|will)"
-            + " (?:i|we|my|our|there)|(?:is|are|does|did|has) the|(?:bin|ist|sind|war|habe?|haben|hat|hatte|kann|muss"
+            + " (?:i|we|you|my|our|there)|(?:is|are|does|did|has) the|(?:bin|ist|sind|war|habe?|haben|hat|hatte|kann|muss"
             + "|soll|darf|gibt) (?:ich|wir|mein\\w*|unser\\w*|es|der|die|das))";
     private static final String REQUEST = "(?:(?:tell|remind|give) me|(?:sag|nenne?) mir)";
     private static final Pattern OPENING =
@@ -36,7 +36,17 @@ public final class QuestionForm {
     private static final Pattern FRAME =
             Pattern.compile(INTERROGATIVE + "|i|last|many|much|often|ever|viele?|oft|jemals|zuletzt|letzte[mnrs]?|mal");
 
+    private static final Pattern NAMED_FACT =
+            Pattern.compile("\\w (?:number|reference|deadline)\\b|\\w{3}(?:nummer|frist)\\b");
+
     private QuestionForm() {}
+
+    /** Whether keywords name a fact, as "booking reference Hamburg" does. Their place and date still filter. */
+    public static boolean namesFact(String text) {
+        List<String> words = Tokens.sequence(text);
+        return words.size() <= Part.MAX_TYPED
+                && NAMED_FACT.matcher(String.join(" ", words)).find();
+    }
 
     /** Whether a folded word of a question only makes it a question, and says nothing about its topic. */
     public static boolean isFrame(String word, Language language) {

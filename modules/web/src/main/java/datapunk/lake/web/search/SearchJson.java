@@ -1,6 +1,8 @@
 package datapunk.lake.web.search;
 
 import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
+import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
@@ -13,8 +15,16 @@ import java.time.LocalDate;
 final class SearchJson {
     private SearchJson() {}
 
-    static JsonObject results(SearchResults results, boolean withDays) {
-        JsonObject json = RecordJson.write(results);
+    static JsonObject results(SearchResults results, boolean withDays, SearchAnswer answer, Quotes quotes) {
+        JsonObject json = RecordJson.write(results).mergeIn(RecordJson.write(answer));
+        json.put(
+                "corrections",
+                answer.mergeCorrections(results.corrections()).stream()
+                        .map(RecordJson::write)
+                        .toList());
+        if (!quotes.quotes().isEmpty()) {
+            json.mergeIn(RecordJson.write(quotes));
+        }
         if (withDays) {
             json.getJsonObject("counts")
                     .put(

@@ -8,6 +8,8 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
 import datapunk.lake.bus.search.ImmichSearchApi;
+import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.web.api.GenerationHeader;
@@ -29,6 +31,12 @@ public final class SearchRoutes {
     /** The route that finds photos by what they show. */
     public static final String IMMICH = "/api/search/immich";
 
+    /** The route that finds only the passages that answer a question. */
+    public static final String QUOTES = "/api/search/quotes";
+
+    private static final List<String> QUOTE_PARAMETERS =
+            List.of("q", "from", "to", "zone", "kind", "person", "place", "linked");
+
     private static final List<String> IMMICH_PARAMETERS =
             List.of("q", "parse", "limit", "from", "to", "zone", "kind", "person", "place", "linked", "language");
 
@@ -48,6 +56,8 @@ public final class SearchRoutes {
     public void add(Router router) {
         router.get("/api/search").handler(this::search);
         router.post("/api/search").handler(JsonBody.receiver()).handler(this::search);
+        router.get(QUOTES).handler(this::findQuotes);
+        router.post(QUOTES).handler(JsonBody.receiver()).handler(this::findQuotes);
         router.get(IMMICH).handler(this::searchImmich);
         router.post(IMMICH).handler(JsonBody.receiver()).handler(this::searchImmich);
         router.get("/api/search/record").handler(this::record);
@@ -61,21 +71,28 @@ public final class SearchRoutes {
                 SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
         boolean days = new Params(values).flag("days", false);
         boolean wantsAnswer = new Params(values).flag("answer", true);
+        boolean wantsQuotes = new Params(values).flag("quotes", wantsAnswer);
         RequestScope scope = Responses.scopeOf(ctx);
         Future<SearchResults> found = bus.ask(SearchApi.SEARCH, request, scope);
         Future<SearchAnswer> outcome = wantsAnswer
                 ? bus.ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, GenerationHeader.read(ctx)), scope)
                         .otherwise(SearchAnswer.NONE)
                 : Future.succeededFuture(SearchAnswer.NONE);
+        Future<Quotes> none = Future.succeededFuture(Quotes.NONE);
+        Future<Quotes> passages =
+                wantsQuotes ? bus.ask(QuotesApi.FIND, request, scope).otherwise(Quotes.NONE) : none;
+        Future<Quotes> shown = outcome.compose(answer -> QuotesApi.areWanted(answer) ? passages : none);
         send(
                 ctx,
-                found.compose(results -> outcome.map(answer -> SearchJson.results(results, days)
-                        .mergeIn(RecordJson.write(answer))
-                        .put(
-                                "corrections",
-                                answer.mergeCorrections(results.corrections()).stream()
-                                        .map(RecordJson::write)
-                                        .toList()))));
+                found.compose(
+                        results -> shown.map(quotes -> SearchJson.results(results, days, outcome.result(), quotes))));
+    }
+
+    private void findQuotes(RoutingContext ctx) {
+        Caller caller = Caller.of(ctx);
+        var request =
+                SearchRequestParser.parse(caller.owner(), caller.allowed(), SearchParams.of(ctx, QUOTE_PARAMETERS));
+        send(ctx, bus.ask(QuotesApi.FIND, request, Responses.scopeOf(ctx)).map(RecordJson::write));
     }
 
     private void searchImmich(RoutingContext ctx) {

@@ -40,6 +40,7 @@ class AuditRulesTest {
             # These only read, or test.
             POST /api/search
             POST /api/search/immich
+            POST /api/search/quotes
             POST /mcp
             POST /api/shares/preview
             POST /api/shared/unlock
