@@ -40,8 +40,9 @@ const MAX_QUERY_STRING = 2000
 
 const JSON_BODY = { 'content-type': 'application/json' }
 
+/** The results come without quotes, which would delay them. */
 export async function search(request: SearchRequest, signal: AbortSignal): Promise<SearchResponse> {
-  const given = Object.entries({ ...request, linked: true }).filter(([, value]) => value !== undefined && value !== '')
+  const given = Object.entries({ ...request, linked: true, quotes: false }).filter(([, value]) => value !== undefined && value !== '')
   const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
   if (query.length <= MAX_QUERY_STRING) return getJson(`/api/search?${query}`, signal)
   const response = await send('/api/search', { method: 'POST', headers: JSON_BODY, body: JSON.stringify(Object.fromEntries(given)), signal })

@@ -11,7 +11,7 @@
   import LinkedText from '../mail/LinkedText.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
   import { correct } from '../state/corrections.svelte'
-  import { href } from '../state/router.svelte'
+  import { href, router } from '../state/router.svelte'
   import { w } from '../words'
   import Attachment from './Attachment.svelte'
 
@@ -64,7 +64,7 @@
         {@const Icon = message.call === 'missed' ? PhoneMissed : Phone}
         <p class="fact" style:width={text ? '100%' : undefined}><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{callText(message)}</p>
       {/if}
-      {#if text}<LinkedText {text} />{:else if isEmpty}<p class="dim">{w.chats.noText}</p>{/if}
+      {#if text}<LinkedText {text} passage={isSelected ? router.route.quote : undefined} />{:else if isEmpty}<p class="dim">{w.chats.noText}</p>{/if}
       {#if text !== message.text}<button class="link" onclick={() => (isExpanded = true)}>{w.chats.showAll}</button>{/if}
       <button class="time dim small num" aria-label={w.chats.select(time)} aria-expanded={isSelected} onclick={toggle}>{[statusText(message), time].filter(Boolean).join(' · ')}</button>
     </div>

@@ -6,6 +6,7 @@
   import { type DocumentDetails, formatPagePath, readPageImage } from '../api/documents'
   import Choice from '../parts/Choice.svelte'
   import { Picture } from '../photos/picture.svelte'
+  import MarkedPassage from '../quotes/MarkedPassage.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
 
@@ -14,7 +15,8 @@
 
   const d = w.documents
   const [MIN_ZOOM, MAX_ZOOM, ZOOM_STEP] = [0.5, 3, 0.5]
-  let prefersText = $state(false)
+  /** A quoted passage can be marked only in the text. */
+  let prefersText = $state(!!router.route.quote)
   let zoom = $state(1)
   let region: HTMLElement
 
@@ -61,7 +63,7 @@
     <p role="status">{w.entries.loading}</p>
   {:else}
     {#if picture.reason}<p role="alert">{picture.reason}</p>{/if}
-    {#if text}<pre class="card" dir="auto">{text}</pre>
+    {#if text}<pre class="card" dir="auto"><MarkedPassage {text} passage={router.route.quote} /></pre>
     {:else if file.state === 'ready'}<p>{d.emptyPage}</p>{/if}
   {/if}
 </section>

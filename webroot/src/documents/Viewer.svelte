@@ -26,7 +26,7 @@
   /** Shows the document that the address names, over any page. Another document needs a new instance. */
   const id = router.route.document?.id ?? ''
   const isOwnItem = !id.includes('.')
-  const cameFromPage = router.previous === formatRoute({ ...router.route, document: undefined })
+  const cameFromPage = router.previous === formatRoute({ ...router.route, document: undefined, quote: '' })
   const titleId = $props.id()
   const d = w.documents
   const loaded = new Loaded<DocumentDetails>({ key: () => id, load: (signal) => readDocument(id, signal), isPending: (found) => found.state === 'pending' || found.recognition === 'running' })
@@ -41,7 +41,7 @@
 
   $effect(() => dialog.showModal())
 
-  const onclose = () => (cameFromPage ? history.back() : router.update({ document: undefined }))
+  const onclose = () => (cameFromPage ? history.back() : router.update({ document: undefined, quote: undefined }))
 
   async function download(name: string) {
     if (isDownloading) return

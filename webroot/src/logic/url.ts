@@ -64,6 +64,8 @@ export interface Route {
   photo?: string
   /** The document that is shown over the page. */
   document?: DocumentTarget | undefined
+  /** A passage to mark in the email, chat message, record or document that is open. */
+  quote?: string
   /** Path of an answer; the cache page explains why it is in memory or not. */
   why?: string
 }
@@ -122,8 +124,10 @@ export function parseRoute(hash: string): Route {
   if (photo) route.photo = photo
   const [documentId, number] = [q.get('document'), q.get('page') ?? '']
   if (documentId) route.document = { id: documentId, ...(/^[1-9]\d*$/.test(number) && { page: Number(number) }) }
-  const others = [...q].filter(([key, value]) => value && !['from', 'to', 'photo', 'document', 'page'].includes(key))
+  const others = [...q].filter(([key, value]) => value && !['from', 'to', 'photo', 'document', 'page', 'quote'].includes(key))
   if (WITH_OPTIONS.includes(page) && others.length) route.options = Object.fromEntries(others)
+  const quote = q.get('quote')
+  if (quote) route.quote = quote
   const why = q.get('why')
   if (page === 'cache' && why) route.why = why
   return route
@@ -152,6 +156,7 @@ export function formatRoute(r: Route): string {
   if (r.photo) q.push(`photo=${encodeURIComponent(r.photo)}`)
   if (r.document) q.push(`document=${encodeURIComponent(r.document.id)}`)
   if (r.document?.page) q.push(`page=${r.document.page}`)
+  if (r.quote) q.push(`quote=${encodeURIComponent(r.quote)}`)
   if (r.why) q.push(`why=${encodeURIComponent(r.why)}`)
   return q.length ? `${path}?${q.join('&')}` : path
 }

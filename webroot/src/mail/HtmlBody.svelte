@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { markInDocument } from '../quotes/mark'
   import { w } from '../words'
   import { fillImages } from './placeholders'
 
@@ -10,12 +11,15 @@
     loadsRemote: boolean
     imageUrl: (part: number) => Promise<string>
     onerror: (e: unknown) => void
+    /** A quoted passage to mark. The plain text of the email may have one that its HTML lacks. */
+    passage: string | undefined
+    onmissing: () => void
   }
   /**
    * HTML email in a frame that can run no script, and request nothing but the images that the user has asked for. The frame
    * has this page's origin only so that the page can measure it and fill in its images. Never add allow-scripts.
    */
-  let { html, title, loadsRemote, imageUrl, onerror }: Props = $props()
+  let { html, title, loadsRemote, imageUrl, onerror, passage, onmissing }: Props = $props()
 
   const POLICY = "default-src 'none'; img-src data: blob:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'"
   const STYLE = `html { background: #fff; color: #1a2027; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: break-word }
@@ -51,6 +55,7 @@
     if (loadsRemote) page.documentElement.innerHTML = content
     foldQuotations(page)
     fillImages(page)
+    if (passage && !markInDocument(page, passage)) onmissing()
     for (const image of page.querySelectorAll<HTMLImageElement>('img[data-part]')) imageUrl(Number(image.dataset.part)).then((url) => (image.src = url), onerror)
     const root = page.documentElement
     const measure = () => (height = Math.min(TALLEST, Math.ceil(root.getBoundingClientRect().height) + (page.defaultView?.innerHeight ?? 0) - root.clientHeight))

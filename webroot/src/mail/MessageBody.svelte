@@ -8,7 +8,7 @@
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
   import { saveAs } from '../settings/saveFile'
-  import { linkToDocument } from '../state/router.svelte'
+  import { linkToDocument, router } from '../state/router.svelte'
   import { w } from '../words'
   import HtmlBody from './HtmlBody.svelte'
   import { imageLoader } from './images'
@@ -31,11 +31,13 @@
   const id = $derived(email.id)
   const imageUrl = $derived(imageLoader(id, stop.signal))
   let prefersText = $state(false)
+  let lacksPassage = $state(false)
   let downloading = $state<number | null | undefined>()
   let failure = $state('')
   let body: HTMLElement
 
   const content = $derived(loaded.value)
+  const passage = $derived(router.route.id === id ? router.route.quote : undefined)
   const html = $derived(prefersText ? null : content?.html)
   const files = $derived(content?.attachments.filter((file) => !(html && file.inline)) ?? [])
   const previews = $derived(files.filter((file) => file.image).slice(0, MOST_PREVIEWS))
@@ -77,7 +79,7 @@
         {#if html && content.remoteImages && !showsImages}<p><button class="link" onclick={showImages}>{w.mail.showImages}</button> {w.mail.showImagesHint}</p>{/if}
       </div></div>
     {/if}
-    {#if html}{#key showsImages}<HtmlBody {html} title={w.mail.contentOf(email.subject || w.mail.noSubject)} loadsRemote={showsImages} {imageUrl} {onerror} />{/key}{:else}<PlainBody text={content.text} />{/if}
+    {#if html}{#key showsImages}<HtmlBody {html} title={w.mail.contentOf(email.subject || w.mail.noSubject)} loadsRemote={showsImages} {imageUrl} {onerror} passage={lacksPassage ? undefined : passage} onmissing={() => (prefersText = lacksPassage = true)} />{/key}{:else}<PlainBody text={content.text} {passage} />{/if}
     {#if previews.length}
       <div class="previews">
         {#each previews as file (file.part)}{#await imageUrl(file.part ?? 0) then src}<img {src} alt={file.name} />{:catch e}<p class="dim small">{file.name}: {failureText(e)}</p>{/await}{/each}

@@ -1,25 +1,29 @@
 <script lang="ts">
+  import { findPassage } from '../logic/passage'
   import { w } from '../words'
   import LinkedText from './LinkedText.svelte'
   import { blocksOf } from './text'
 
   /** The plain text of an email. Long quotations are folded, unless there is nothing else. */
-  let { text }: { text: string } = $props()
+  let { text, passage }: { text: string; passage: string | undefined } = $props()
 
   const SHORT_LINES = 3
   const SHORT_LENGTH = 300
   const blocks = $derived(blocksOf(text))
+  /** A reply may quote the same words again. */
+  const marked = $derived(blocks.findIndex((block) => findPassage(block.text, passage)))
   const isLong = (quotation: string) => quotation.length > SHORT_LENGTH || quotation.split('\n').length > SHORT_LINES
 </script>
 
 <div data-testid="mail-text">
   {#each blocks as block, i (i)}
+    {@const own = i === marked ? passage : undefined}
     {#if !block.quoted}
-      <LinkedText text={block.text} />
+      <LinkedText text={block.text} passage={own} />
     {:else if blocks.length > 1 && isLong(block.text)}
-      <details><summary class="dim">{w.mail.quoted}</summary><blockquote><LinkedText text={block.text} /></blockquote></details>
+      <details><summary class="dim">{w.mail.quoted}</summary><blockquote><LinkedText text={block.text} passage={own} /></blockquote></details>
     {:else}
-      <blockquote><LinkedText text={block.text} /></blockquote>
+      <blockquote><LinkedText text={block.text} passage={own} /></blockquote>
     {/if}
   {:else}
     <p class="dim">{w.mail.noText}</p>

@@ -21,7 +21,7 @@
   const labels = $derived([...new Set(messages.flatMap((email) => email.ownLabels))])
   const isOpen = (email: api.Email) => toggled.get(email.id) ?? email.id === thread?.id
   const allOpen = $derived(messages.every(isOpen))
-  const list = $derived({ ...router.route, id: '' })
+  const list = $derived({ ...router.route, id: '', quote: '' })
 
   function onkeydown(e: KeyboardEvent) {
     if (e.key === 'Escape' && !e.defaultPrevented && !isTyping(e.target) && !document.querySelector('dialog[open]')) router.navigate(list)

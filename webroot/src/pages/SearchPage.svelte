@@ -21,6 +21,7 @@
   import { formatRoute, parseRoute, type SearchOptions } from '../logic/url'
   import Rich from '../parts/Rich.svelte'
   import { PersonName } from '../people/person-name.svelte'
+  import Quotes from '../quotes/Quotes.svelte'
   import FilterBar from '../search/FilterBar.svelte'
   import Help from '../search/Help.svelte'
   import ImmichRow from '../search/ImmichRow.svelte'
@@ -43,12 +44,14 @@
   const status = new IndexStatus()
   let page: HTMLElement
   let retries = $state(0)
+  let isQuoting = $state(false)
+  let hasQuotes = $state(false)
   let likeTitle = $state('')
 
   const text = $derived(router.route.find ?? '')
   const options = $derived(router.route.search ?? {})
   const like = $derived(options.like)
-  const key = $derived(formatRoute({ ...withOptions(router.route, { record: undefined }), photo: '', document: undefined }))
+  const key = $derived(formatRoute({ ...withOptions(router.route, { record: undefined }), photo: '', document: undefined, quote: '' }))
   const request = $derived(requestOf(router.route, hereOn(today()).zone))
   const isActive = $derived(!!request || !!text.trim())
   const isGrouped = ({ kind, sort, like }: SearchOptions) => !kind && !sort && !like
@@ -154,7 +157,7 @@
   {#if response?.text}<PhotoNote rows={photos} {searchesPictures} />{/if}
 {/snippet}
 
-<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !!outcome?.people && !!(status.latest ?? status.error)}>
+<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !isQuoting && !!outcome?.people && !!(status.latest ?? status.error)}>
   <label class="field phone">
     <Search size={18} strokeWidth={1.75} aria-hidden="true" />
     <!-- svelte-ignore a11y_autofocus -->
@@ -166,7 +169,8 @@
   {:else}
     <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
   {/if}
-  <NotUnderstood {text} response={stale ? undefined : response} />
+  <Quotes {request} response={stale || hasAnswer ? undefined : response} bind:isLoading={isQuoting} bind:hasQuotes />
+  {#if !hasQuotes || response?.not_understood?.suggestion}<NotUnderstood {text} response={stale || isQuoting ? undefined : response} />{/if}
   {#if hasAnswer}
     {@const Chevron = serverSearch.isUnfolded ? ChevronDown : ChevronRight}
     <button class="button fold" aria-expanded={serverSearch.isUnfolded} onclick={() => (serverSearch.isUnfolded = !serverSearch.isUnfolded)} data-testid="word-search">
@@ -198,7 +202,7 @@
 </div>
 {#if options.record}
   {#key options.record}
-    <RecordDialog id={options.record} date={hits.find((hit) => hit.id === options.record)?.date ?? undefined} onclose={() => router.update(withOptions(router.route, { record: undefined }))} />
+    <RecordDialog id={options.record} date={hits.find((hit) => hit.id === options.record)?.date ?? undefined} onclose={() => router.update({ ...withOptions(router.route, { record: undefined }), quote: undefined })} />
   {/key}
 {/if}
 

@@ -20,6 +20,7 @@ import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
+import { quotes } from './de-quotes'
 import { vitals } from './de-vitals'
 import { accounts } from './de-accounts'
 import { audit } from './de-audit'
@@ -404,6 +405,7 @@ export const de: Words = {
   importFindings,
   immich,
   vitals,
+  quotes,
   apiKeys,
   oidc,
   audit,

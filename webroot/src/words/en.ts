@@ -20,6 +20,7 @@ import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
+import { quotes } from './en-quotes'
 import { vitals } from './en-vitals'
 import { accounts } from './en-accounts'
 import { audit } from './en-audit'
@@ -401,6 +402,7 @@ export const en = {
   importFindings,
   immich,
   vitals,
+  quotes,
   apiKeys,
   oidc,
   audit,

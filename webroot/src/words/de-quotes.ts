@@ -1,0 +1,6 @@
+import type { quotes as en } from './en-quotes'
+
+export const quotes: typeof en = {
+  title: 'Textstellen',
+  hint: 'Aus deinen Texten zitiert, weil sie zur Frage passen. Sie müssen sie nicht beantworten.',
+}
