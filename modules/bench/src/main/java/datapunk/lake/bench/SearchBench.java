@@ -4,12 +4,14 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.search.EmbeddingPart;
 import datapunk.lake.bench.search.LanguagesPart;
 import datapunk.lake.bench.search.MixedParagraphs;
+import datapunk.lake.bench.search.QuotesPart;
 import datapunk.lake.bench.search.RecallPart;
 import datapunk.lake.bench.search.RelevancePart;
 import datapunk.lake.bench.search.ScalePart;
 import datapunk.lake.bench.search.SearchRun;
 import datapunk.lake.bench.search.Stemming;
 import datapunk.lake.bench.search.TestCollection;
+import datapunk.lake.bench.search.XquadFile;
 import datapunk.lake.embedding.EmbeddingModel;
 import datapunk.lake.embedding.EmbeddingModels;
 import datapunk.lake.embedding.ModelException;
@@ -46,7 +48,8 @@ final class SearchBench extends ServerBench {
         RECALL,
         SCALE,
         EMBEDDING,
-        LANGUAGES
+        LANGUAGES,
+        QUOTES
     }
 
     @Option(
@@ -71,7 +74,10 @@ final class SearchBench extends ServerBench {
     @Option(names = "--model", paramLabel = "FOLDER", description = "A model to use instead of the bundled one.")
     private @Nullable Path modelFolder;
 
-    @Option(names = "--xquad", paramLabel = "FOLDER", description = "Folder with xquad.*.json for LANGUAGES.")
+    @Option(
+            names = "--xquad",
+            paramLabel = "FOLDER",
+            description = "Folder with xquad.*.json for LANGUAGES and QUOTES.")
     private @Nullable Path xquadFolder;
 
     @Option(names = "--language", paramLabel = "CODE", description = "The language of --xquad beside English (de).")
@@ -112,6 +118,7 @@ final class SearchBench extends ServerBench {
                 case RELEVANCE, RECALL -> collection.isPresent();
                 case SCALE, LANGUAGES -> true;
                 case EMBEDDING -> !mailboxes.isEmpty();
+                case QUOTES -> paragraphs.isPresent();
             };
             if (parts.isEmpty() ? !hasInput : !parts.contains(part)) {
                 continue;
@@ -127,6 +134,7 @@ final class SearchBench extends ServerBench {
                     case SCALE -> new ScalePart(run, textCount, queryCount).measure();
                     case EMBEDDING -> EmbeddingPart.measure(run, mailboxes, Objects.requireNonNull(baselineJar));
                     case LANGUAGES -> LanguagesPart.measure(run, paragraphs, collection, modelFolder != null);
+                    case QUOTES -> QuotesPart.measure(run, readQuestions());
                 }
             } catch (SQLException e) {
                 throw new IOException(e);
@@ -160,16 +168,21 @@ final class SearchBench extends ServerBench {
     }
 
     private Optional<MixedParagraphs> paragraphs() {
-        boolean isWanted = parts.isEmpty() || parts.contains(Part.LANGUAGES);
+        boolean isWanted = parts.isEmpty() || parts.contains(Part.LANGUAGES) || parts.contains(Part.QUOTES);
+        if (xquadFolder == null && parts.contains(Part.QUOTES)) {
+            throw invalid("QUOTES needs --xquad FOLDER.");
+        }
         if (xquadFolder == null && language == null) {
             if (isWanted) {
-                say("Skipping the paragraphs of LANGUAGES. Use --xquad FOLDER.");
+                say("Skipping QUOTES and the paragraphs of LANGUAGES. Use --xquad FOLDER.");
             }
             return Optional.empty();
         }
         if (xquadFolder == null || !isWanted) {
             throw invalid(
-                    isWanted ? "--language needs --xquad FOLDER." : "Only LANGUAGES takes --xquad and --language.");
+                    isWanted
+                            ? "--language needs --xquad FOLDER."
+                            : "Only LANGUAGES and QUOTES take --xquad and --language.");
         }
         if ("en".equals(language)) {
             throw invalid("Invalid --language \"en\". Name the second language, such as de or es.");
@@ -179,6 +192,12 @@ final class SearchBench extends ServerBench {
         } catch (IOException e) {
             throw invalid("Invalid --xquad \"" + xquadFolder + "\": " + e.getMessage() + ".");
         }
+    }
+
+    private List<XquadFile> readQuestions() throws IOException {
+        Path folder = Objects.requireNonNull(xquadFolder);
+        return List.of(
+                XquadFile.read(folder, "en"), XquadFile.read(folder, Objects.requireNonNullElse(language, "de")));
     }
 
     private Optional<TestCollection> collection() {

@@ -38,7 +38,11 @@ class SearchBenchIT {
         Files.writeString(folder.resolve("queries.tsv"), "1\thotel rooms\n2\tcar invoices\n");
         Files.writeString(folder.resolve("qrels.txt"), "1 0 0 1\n2 0 1 1\n");
 
-        XquadFiles.write(folder, "en", TOPICS.subList(0, 2), List.of("hotel rooms", "car brakes"));
+        XquadFiles.write(
+                folder,
+                "en",
+                TOPICS.subList(0, 2),
+                List.of("which hotel room is booked", "who replaced the car brakes"));
         XquadFiles.write(
                 folder,
                 "de",
@@ -57,6 +61,8 @@ class SearchBenchIT {
         assertEquals(100, result.getInteger("recall_embeddings"));
         assertEquals(1, result.getDouble("paragraphs_own"));
         assertEquals(1, result.getDouble("paragraphs_last_own"));
+        assertEquals(0.5, result.getDouble("quotes_en_found"), "of each two questions, one is a statement");
+        assertEquals(0, result.getDouble("quotes_en_absent"));
         assertEquals(605, result.getInteger("absent_all_texts"));
         assertTrue(result.getDouble("short_query_en_text_en") > 0.3, "meaning finds texts without the query's words");
         for (String field : List.of(
@@ -64,6 +70,7 @@ class SearchBenchIT {
                 "words_p95_ms_postgres",
                 "meaning_p95_ms",
                 "meaning_p95_ms_exact_scan",
+                "quotes_added_results",
                 "recall_at_10",
                 "index_ratio_to_lucene",
                 "absent_short",

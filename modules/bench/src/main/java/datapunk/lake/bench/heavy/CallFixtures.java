@@ -143,6 +143,9 @@ final class CallFixtures {
                 call = call.with(parameter, findValue(operation.name(), parameter));
             }
         }
+        if (operation.name().equals("/api/search/quotes")) {
+            return call.with("q", "when is the meeting");
+        }
         return operation.name().matches("/api/search|mcp:search")
                 ? call.with(operation.isTool() ? "query" : "q", "the")
                 : call;

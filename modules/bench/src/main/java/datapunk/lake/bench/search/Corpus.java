@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -103,6 +104,23 @@ final class Corpus {
     private int contentRank(SplittableRandom random) {
         int rank = rank(random);
         return rank < FUNCTION_WORDS.size() ? contentRank(random) : rank;
+    }
+
+    /** Questions about emails, each with five words from one of its lines. Emails repeat only in a small corpus. */
+    List<String> listQuestions(int count) {
+        SplittableRandom random = new SplittableRandom(-2);
+        List<String> questions = new ArrayList<>();
+        while (questions.size() < count) {
+            List<String> lines = entry(random.nextInt(size / EMAIL_EVERY) * EMAIL_EVERY)
+                    .body()
+                    .lines()
+                    .toList();
+            questions.add(split(pick(lines, random).replace(".", "")).stream()
+                    .filter(word -> !FUNCTION_WORDS.contains(word))
+                    .limit(5)
+                    .collect(Collectors.joining(" ", "what is the ", "?")));
+        }
+        return questions;
     }
 
     /**

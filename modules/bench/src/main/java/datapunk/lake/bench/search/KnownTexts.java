@@ -51,6 +51,11 @@ final class KnownTexts {
         return Cpu.of(run.postgres().pid(), lake.pid(), client::embedAll);
     }
 
+    /** Searches with the defaults of the API. */
+    JsonObject search(String query) throws IOException, InterruptedException {
+        return client.search(query, "");
+    }
+
     /** The mean nDCG@10. */
     double ndcg(List<String> queries, String parameters) throws IOException, InterruptedException {
         double sum = 0;

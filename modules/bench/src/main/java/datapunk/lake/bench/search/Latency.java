@@ -30,11 +30,14 @@ record Latency(double median, double p95, double meanResults) {
         if (results == 0) {
             throw new IOException("No query had a result, so their times would mean nothing.");
         }
-        Arrays.sort(millis);
+        return summarise(millis, results / millis.length);
+    }
+
+    /** Finds the percentiles of some times. */
+    static Latency summarise(double[] times, double meanResults) {
+        double[] millis = Arrays.stream(times).sorted().toArray();
         return new Latency(
-                millis[(millis.length - 1) / 2],
-                millis[Math.ceilDiv(millis.length * 95, 100) - 1],
-                results / millis.length);
+                millis[(millis.length - 1) / 2], millis[Math.ceilDiv(millis.length * 95, 100) - 1], meanResults);
     }
 
     /** Reports three fields, such as {@code words_p95_ms_postgres} for "words" and "_postgres". */

@@ -1,16 +1,13 @@
 package datapunk.lake.bench.search;
 
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import datapunk.lake.bench.search.XquadFile.Paragraph;
+import datapunk.lake.bench.search.XquadFile.Question;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The paragraphs of XQuAD, whose articles alternate between English and a second language.
@@ -31,14 +28,10 @@ public record MixedParagraphs(List<String> texts, Questions first, Questions las
         }
     }
 
-    private record Question(String id, String text) {}
-
-    private record Paragraph(int article, String text, Question first, Question last) {}
-
     /** Reads a folder with {@code xquad.LANGUAGE.json}. The message of an exception says what is wrong with it. */
     public static MixedParagraphs read(Path folder, String language) throws IOException {
-        List<Paragraph> english = readLanguage(folder, "en");
-        List<Paragraph> second = readLanguage(folder, language);
+        List<Paragraph> english = XquadFile.read(folder, "en").paragraphs();
+        List<Paragraph> second = XquadFile.read(folder, language).paragraphs();
         if (english.isEmpty() || !questionIds(english).equals(questionIds(second))) {
             throw new IOException("the files of both languages need the same questions, and at least one");
         }
@@ -48,53 +41,19 @@ public record MixedParagraphs(List<String> texts, Questions first, Questions las
             Paragraph stored = (isEnglish ? english : second).get(i);
             Paragraph translated = (isEnglish ? second : english).get(i);
             mixed.texts.add(stored.text());
-            mixed.first.add(stored.first(), translated.first());
-            mixed.last.add(stored.last(), translated.last());
+            mixed.first.add(
+                    stored.questions().getFirst(), translated.questions().getFirst());
+            mixed.last.add(stored.questions().getLast(), translated.questions().getLast());
         }
         return mixed;
     }
 
     private static List<String> questionIds(List<Paragraph> paragraphs) {
         return paragraphs.stream()
-                .flatMap(paragraph -> Stream.of(paragraph.first(), paragraph.last()))
+                .flatMap(paragraph -> Stream.of(
+                        paragraph.questions().getFirst(), paragraph.questions().getLast()))
                 .map(Question::id)
                 .toList();
-    }
-
-    private static List<Paragraph> readLanguage(Path folder, String language) throws IOException {
-        String name = "xquad." + language + ".json";
-        if (!Files.isRegularFile(folder.resolve(name))) {
-            throw new IOException("it has no " + name);
-        }
-        List<Paragraph> paragraphs = new ArrayList<>();
-        try {
-            JsonArray articles = field(new JsonObject(Files.readString(folder.resolve(name))), "data", JsonArray.class);
-            for (int article = 0; article < articles.size(); article++) {
-                for (Object paragraph : field(articles.getValue(article), "paragraphs", JsonArray.class)) {
-                    JsonArray questions = field(paragraph, "qas", JsonArray.class);
-                    paragraphs.add(new Paragraph(
-                            article,
-                            field(paragraph, "context", String.class),
-                            readQuestion(questions, 0),
-                            readQuestion(questions, questions.size() - 1)));
-                }
-            }
-        } catch (DecodeException e) {
-            throw new IOException(name + " is not in the format of XQuAD: " + e.getMessage(), e);
-        }
-        return paragraphs;
-    }
-
-    private static Question readQuestion(JsonArray questions, int position) {
-        Object question = questions.isEmpty() ? null : questions.getValue(position);
-        return new Question(field(question, "id", String.class), field(question, "question", String.class));
-    }
-
-    private static <T> T field(@Nullable Object parent, String name, Class<T> type) {
-        if (parent instanceof JsonObject object && type.isInstance(object.getValue(name))) {
-            return type.cast(object.getValue(name));
-        }
-        throw new DecodeException("\"" + name + "\" is missing or invalid");
     }
 
     /** Writes the texts as emails without a subject into a new folder, and returns the mailbox. */

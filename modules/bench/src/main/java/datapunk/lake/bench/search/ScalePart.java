@@ -126,6 +126,7 @@ public final class ScalePart {
                 Latency.of(warmUp, queries, query -> client.firstPage(query, mode))
                         .report(run, mode, "");
             }
+            measureQuotes(client);
             // Embedding long documents takes more memory than embedding queries.
             int added = 5 * queries.size();
             client.importFiles(
@@ -134,6 +135,31 @@ public final class ScalePart {
             run.report("peak_rss_mb", memory.peakMegabytes(index));
             run.report("peak_rss_mb_with_index", Cpu.peakMegabytes(client.lake().pid()));
         }
+    }
+
+    /** Asks each question with and without quotes. The order alternates, because the second request finds warm caches. */
+    private void measureQuotes(SearchClient client) throws IOException, InterruptedException {
+        List<String> questions = corpus.listQuestions(2 * queries.size());
+        for (String question : questions.subList(queries.size(), questions.size())) {
+            client.search(question, "quotes=true");
+        }
+        var without = new double[queries.size()];
+        var added = new double[queries.size()];
+        double quotes = 0;
+        for (int i = 0; i < added.length; i++) {
+            for (boolean hasQuotes : List.of(i % 2 == 0, i % 2 != 0)) {
+                long start = System.nanoTime();
+                JsonObject page = client.search(questions.get(i), "quotes=" + hasQuotes);
+                double millis = (System.nanoTime() - start) / 1e6;
+                added[i] += hasQuotes ? millis : -millis;
+                without[i] += hasQuotes ? 0 : millis;
+                quotes +=
+                        page.containsKey("quotes") ? page.getJsonArray("quotes").size() : 0;
+            }
+        }
+        Latency.summarise(added, quotes / added.length).report(run, "quotes_added", "");
+        run.report(
+                "question_p95_ms_without_quotes", Latency.summarise(without, 0).p95());
     }
 
     private void rebuild(SearchClient client, double luceneSeconds) throws IOException, InterruptedException {

@@ -114,8 +114,7 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** The best ten results. */
     List<JsonObject> results(String query, String parameters) throws IOException, InterruptedException {
-        JsonArray results =
-                lake.json(path(query, "limit=10&" + parameters), token).getJsonArray("results");
+        JsonArray results = search(query, "limit=10&quotes=false&" + parameters).getJsonArray("results");
         return IntStream.range(0, results.size())
                 .mapToObj(results::getJsonObject)
                 .toList();
@@ -123,13 +122,12 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** Requests a first page of the default size, with snippets and counts, and returns the number of results. */
     int firstPage(String query, String mode) throws IOException, InterruptedException {
-        return lake.json(path(query, "mode=" + mode), token)
-                .getJsonArray("results")
-                .size();
+        return search(query, "mode=" + mode).getJsonArray("results").size();
     }
 
-    private static String path(String query, String parameters) {
-        return "/api/search?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&" + parameters;
+    /** Requests a first page. */
+    JsonObject search(String query, String parameters) throws IOException, InterruptedException {
+        return lake.json("/api/search?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&" + parameters, token);
     }
 
     @Override
