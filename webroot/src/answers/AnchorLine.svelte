@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Answer } from '../api/answers'
   import { w } from '../words'
+  import { listSides } from './interpretation'
   import { linkRecord } from './links'
   import { describeAnchor, findRelated } from './relations'
 
@@ -8,7 +9,7 @@
   let { answer }: { answer: Answer } = $props()
 
   const { anchor } = $derived(answer)
-  const related = $derived(findRelated(answer.interpretation))
+  const related = $derived(findRelated(listSides(answer.interpretation)[0] ?? answer.interpretation))
 </script>
 
 {#if anchor && related}

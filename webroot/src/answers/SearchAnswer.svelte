@@ -5,11 +5,13 @@
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import { BOLD_MARK } from '../words/answer-phrases'
+  import AnchorLine from './AnchorLine.svelte'
   import AnswerRows from './AnswerRows.svelte'
   import Evidence from './Evidence.svelte'
-  import { describeQuery } from './interpretation'
+  import { describeQuery, listSides } from './interpretation'
   import { loadAnswer } from './load'
   import { translatePlace } from './names'
+  import { describeAnchorChoice, findRelated } from './relations'
   import { markVenue } from './venues'
   import { describeAnswer, describeNotes } from './wording'
 
@@ -44,14 +46,18 @@
   {/if}
   {#if candidates.length}
     <p class="links">
-      {#each candidates as { name, detail, interpretation }, i (i)}
-        <button class="chip" aria-pressed={JSON.stringify(interpretation) === JSON.stringify(chosen)} onclick={() => (chosen = interpretation)}>{w.placeName(name)}{detail ? ` (${translatePlace(detail)})` : ''}</button>
+      {#each candidates as { name, detail, date, interpretation }, i (i)}
+        {@const related = findRelated(listSides(interpretation)[0] ?? interpretation)}
+        <button class="chip" aria-pressed={JSON.stringify(interpretation) === JSON.stringify(chosen)} onclick={() => (chosen = interpretation)}>
+          {#if date && related}{describeAnchorChoice(related, name, date, detail)}{:else}{w.placeName(name)}{detail ? ` (${translatePlace(detail)})` : ''}{/if}
+        </button>
       {/each}
     </p>
   {/if}
   {#if followUp}<LoadState of={loaded} />{/if}
   {#if answer && query}
     {@const notes = describeNotes(answer)}
+    <AnchorLine {answer} />
     {#if notes}<p class="dim">{notes}</p>{/if}
     {#if answer.rows?.length}<div><AnswerRows {answer} /></div>{:else if answer.evidence.length}<Evidence {answer} />{/if}
   {/if}

@@ -104,6 +104,22 @@ class AnswersPageIT extends BrowserTestCase {
     }
 
     @Test
+    void searchOffersAChoiceOfAnchorsAndNamesTheChosenOne() {
+        BrowserSession session = open(Screen.PHONE).go("#/search");
+        Locator sentence = session.page.getByTestId("answer-sentence");
+        session.page.locator("input[type=search]:visible").fill("how many films did I watch after my episode of Dark");
+        assertThat(sentence).hasText("Which one do you mean?");
+        Locator choices = session.byTestId("answer").locator("button.chip");
+        assertThat(choices).containsText(new String[] {"Lies, 14 April 2019", "Secrets, 13 April 2019"});
+        choices.last().press("Enter");
+        assertThat(sentence).hasText("You watched 1 film after your episode of “Dark”.");
+        assertThat(session.byTestId("anchor")).hasText("Refers to: Dark: Season 1: Secrets, 13 April 2019");
+        session.checkPage("answer-anchor");
+        session.byTestId("anchor").locator("a").click();
+        session.page.waitForURL("**/day/2019-04-13?entry=*");
+    }
+
+    @Test
     void searchComparesSidesAndNamesTitles() throws IOException {
         BrowserSession session = open(Screen.DESKTOP).go("#/search");
         Locator field = session.page.locator("input[type=search]:visible");

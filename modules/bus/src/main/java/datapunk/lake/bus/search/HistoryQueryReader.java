@@ -182,8 +182,8 @@ public final class HistoryQueryReader {
             }
             return Optional.empty();
         }
-        int kind = listRelations().indexOf(readText("relation"));
-        if (kind < 0) {
+        String kind = readText("relation");
+        if (!listRelations().contains(kind)) {
             throw refuse("relation", "must be one of: " + String.join(", ", listRelations()) + ".");
         }
         Optional<String> days = values.apply("related_days");
@@ -192,7 +192,7 @@ public final class HistoryQueryReader {
         }
         return Optional.of(new HistoryRelation(
                 readRelated(related.get()),
-                HistoryRelation.Kind.values()[kind],
+                parseCode("relation", HistoryRelation.Kind.class, kind.replace('-', '_')),
                 days,
                 readFlag("related_unique"),
                 readInstant("related_start")));

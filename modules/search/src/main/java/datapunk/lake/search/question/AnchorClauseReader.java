@@ -1,6 +1,5 @@
 package datapunk.lake.search.question;
 
-import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.HistoryConditions.Mode;
 import datapunk.lake.bus.search.HistoryConditions.Sport;
 import datapunk.lake.bus.search.HistoryQuery;
@@ -8,19 +7,13 @@ import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
-import datapunk.lake.bus.search.HistoryQueryReader;
 import datapunk.lake.search.question.QuestionPart.Clock;
 import datapunk.lake.search.question.QuestionPart.Unknown;
 import datapunk.lake.search.question.QuestionPart.Words;
 import datapunk.lake.search.question.RelationMarker.Trait;
-import datapunk.lake.search.text.Tokens;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,11 +24,6 @@ import java.util.stream.Stream;
  * of a trip, a workout or an appointment.
  */
 final class AnchorClauseReader {
-    private static final Pattern POSSESSIVE = Pattern.compile("my|our|mein\\w*|unser\\w*");
-    private static final Pattern ARTICLE = Pattern.compile("the|de[mnrs]|die|das");
-    private static final Pattern INDEFINITE = Pattern.compile("an?|ein\\w*|with|mit");
-    private static final Pattern PLURAL = Pattern.compile(".*(?:[^s]s|stunden|terminen?|abenden?|kursen?|proben)");
-
     /** Without an article, these are times of day and not the appointments of that name. */
     private static final Pattern MEAL = Pattern.compile("breakfast|lunch|dinner|\\w*essen|fruhstuck");
 
@@ -44,15 +32,6 @@ final class AnchorClauseReader {
             Pattern.compile(".*\\b(?:arriv\\w+|(?:got|get|came|come) (?:to|home)|nach hause)\\b.*");
 
     private static final Pattern MOVING_HOUSE = Pattern.compile(".*\\b(?:mov\\w+|relocat\\w+|\\w*gezogen|umzug)\\b.*");
-    private static final Pattern STARTING_AT = Pattern.compile(
-            "(?:(?:i|ich|my|mein\\w+) )?(?:(?:(?:started|began|starting|start)(?: working| work| my job| my new job)? (?:at|bei)|(?:first day|ersten (?:arbeits)?tag) (?:at|bei)|joined|joining) (.+)"
-                    + "|bei (.+?) (?:zu arbeiten )?(?:angefangen|begonnen)(?: habe?)?)");
-
-    /** One of these tells the first day in a job from the interview. */
-    private static final List<String> WORDS_FOR_START = List.of(
-            "first day,start,started,starting,join,joined,joining,onboarding,new job,erster Tag,erster Arbeitstag,Arbeitsbeginn,Beginn,Einstieg"
-                    .split(",", -1));
-
     private static final Enum<?>[] PREPOSITIONS = {Cue.IN, Cue.TO, Cue.FROM, Cue.WITH};
     private static final Enum<?>[] NAMES = {
         Cue.PLACE_NAME, Cue.HOME, Cue.WORK, Cue.ABROAD, Cue.PERSON_NAME, Cue.TITLE_NAME, Cue.MY, Cue.POSSESSIVE
@@ -61,13 +40,15 @@ final class AnchorClauseReader {
     private final QuestionParser parser;
     private final TypedWords words;
     private final RelationMarker marker;
-    private final String first;
+    private final Determiner determiner;
+    private final AnchorTitles titles;
 
     AnchorClauseReader(QuestionParser parser, TypedWords words, RelationMarker marker) {
         this.parser = parser;
         this.words = words;
         this.marker = marker;
-        first = words.folded.getFirst();
+        determiner = Determiner.of(words.folded.getFirst());
+        titles = new AnchorTitles(parser.names(), words, determiner);
     }
 
     /** Whether words may follow a marker at all. This spares most questions the lookup of titles. */
@@ -76,8 +57,7 @@ final class AnchorClauseReader {
         if (marker.has(Trait.NEEDS_VERB)) {
             return word.matches("i|we|ich|wir") || word.endsWith("ing");
         }
-        boolean hasArticle = Stream.of(POSSESSIVE, ARTICLE, INDEFINITE)
-                .anyMatch(form -> form.matcher(word).matches());
+        boolean hasArticle = Determiner.of(word) != Determiner.NONE;
         if (marker.has(Trait.PREPOSITION)) {
             return hasArticle
                     || words.folded.get(start - 1).matches("at|beim|im")
@@ -88,7 +68,7 @@ final class AnchorClauseReader {
 
     Optional<AnchorClause> read() {
         String text = words.joinFolded(0, words.size());
-        if (ARRIVAL.matcher(text).matches() && marker.kind().isOrder()
+        if ((ARRIVAL.matcher(text).matches() && marker.kind().isOrder())
                 || MEAL.matcher(text).matches()) {
             return Optional.empty();
         }
@@ -96,52 +76,13 @@ final class AnchorClauseReader {
         boolean isAppointment = clause.filter(
                         one -> !one.query().conditions().title().isEmpty() && one.isAbout(Subject.EVENTS))
                 .isPresent();
-        Matcher starting = STARTING_AT.matcher(text);
-        if (starting.matches()) {
-            String name = Objects.requireNonNullElse(starting.group(1), starting.group(2));
-            return findStart(name).or(() -> clause.filter(_ -> !isAppointment));
+        if (titles.namesStartOfJob()) {
+            return titles.findStartOfJob().or(() -> clause.filter(_ -> !isAppointment));
         }
         if (isAppointment) {
-            return findTitle(Subject.TRIPS, Subject.WORKOUTS).or(() -> clause);
+            return titles.find(Subject.TRIPS, Subject.WORKOUTS).or(() -> clause);
         }
-        return clause.or(() -> findTitle(Subject.TRIPS, Subject.WORKOUTS, Subject.EVENTS));
-    }
-
-    private Optional<AnchorClause> findStart(String name) {
-        int start = Collections.indexOfSubList(words.folded, List.of(name.split(" ", -1)));
-        String typed = words.joinTyped(start, name.split(" ", -1).length);
-        return WORDS_FOR_START.stream()
-                .map(word -> word + " " + typed)
-                .filter(title -> parser.names().hasTitle(Subject.EVENTS, title))
-                .findFirst()
-                .map(title -> new AnchorClause(describeTitle(Subject.EVENTS, title), true, true));
-    }
-
-    /** Only an appointment, such as "the talk", may be named by the word for a subject alone. */
-    private Optional<AnchorClause> findTitle(Subject... subjects) {
-        int start = isDefinite() || INDEFINITE.matcher(first).matches() ? 1 : 0;
-        boolean hasOwnWord = !IntStream.range(start, words.size()).allMatch(words::isKnown);
-        String title = words.joinTyped(start, words.size() - start);
-        return Stream.of(subjects)
-                .filter(subject -> hasOwnWord
-                        || (subject == Subject.EVENTS && isDefinite() && words.possible.has(Subject.values())))
-                .filter(subject -> parser.names().hasTitle(subject, title))
-                .findFirst()
-                .map(subject -> new AnchorClause(
-                        describeTitle(subject, title), subject == Subject.TRIPS || namesOneTitle(title), false));
-    }
-
-    private boolean namesOneTitle(String title) {
-        return isDefinite() && !PLURAL.matcher(Tokens.fold(title)).matches();
-    }
-
-    private static HistoryQuery describeTitle(Subject subject, String title) {
-        Map<String, String> fields = Map.of("operation", "list", "subject", RecordJson.toCode(subject), "title", title);
-        return new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read();
-    }
-
-    private boolean isDefinite() {
-        return POSSESSIVE.matcher(first).matches() || ARTICLE.matcher(first).matches();
+        return clause.or(() -> titles.find(Subject.TRIPS, Subject.WORKOUTS, Subject.EVENTS));
     }
 
     private Optional<AnchorClause> readSentence(String text) {
@@ -247,12 +188,10 @@ final class AnchorClauseReader {
             return false;
         }
         if (sentence.has(Cue.TITLE_NAME)) {
-            return namesOneTitle(query.conditions().title()) || (sentence.has(Cue.NOUN) && isDefinite());
+            return titles.namesOne(query.conditions().title()) || (sentence.has(Cue.NOUN) && determiner.isDefinite());
         }
         return sentence.has(Cue.NOUN)
-                && (query.subject() == Subject.TRIPS
-                        ? isDefinite()
-                        : POSSESSIVE.matcher(first).matches());
+                && (query.subject() == Subject.TRIPS ? determiner.isDefinite() : determiner == Determiner.POSSESSIVE);
     }
 
     private static Decision decideOperation(OperationCues cues) {

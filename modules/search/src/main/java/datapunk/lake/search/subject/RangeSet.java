@@ -40,6 +40,6 @@ final class RangeSet {
 
     /** Returns its largest number. */
     long findLast() {
-        return endsByStart.get(endsByStart.lastKey()) - 1;
+        return endsByStart.sequencedValues().getLast() - 1;
     }
 }
