@@ -110,7 +110,9 @@ class AnswersPageIT extends BrowserTestCase {
         session.page.locator("input[type=search]:visible").fill("how many films did I watch after my episode of Dark");
         assertThat(sentence).hasText("Which one do you mean?");
         Locator choices = session.byTestId("answer").locator("button.chip");
-        assertThat(choices).containsText(new String[] {"Lies, 14 April 2019", "Secrets, 13 April 2019"});
+        assertThat(choices)
+                .hasText(
+                        new String[] {"Dark: Season 1: Lies, 14 April 2019", "Dark: Season 1: Secrets, 13 April 2019"});
         choices.last().press("Enter");
         assertThat(sentence).hasText("You watched 1 film after your episode of “Dark”.");
         assertThat(session.byTestId("anchor")).hasText("Refers to: Dark: Season 1: Secrets, 13 April 2019");

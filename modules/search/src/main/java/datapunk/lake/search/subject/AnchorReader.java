@@ -64,6 +64,8 @@ public final class AnchorReader {
         }
         LocalTime clock =
                 LocalTime.ofInstant(Instant.ofEpochMilli(fact.start()), timeline.findZone(fact.start(), fact.site()));
+        // A record that has only a date is stored at midnight.
+        boolean isDateAlone = clock.equals(LocalTime.MIDNIGHT);
         // A visit to a country has the name of its first town.
         boolean isVisit =
                 query.subject() == Subject.VISITS && query.conditions().hasPlace();
@@ -75,7 +77,7 @@ public final class AnchorReader {
                 time,
                 fact.day(),
                 lastDay.isBefore(fact.day()) ? fact.day() : lastDay,
-                Optional.of(clock.truncatedTo(ChronoUnit.MINUTES)),
+                Optional.of(clock.truncatedTo(ChronoUnit.MINUTES)).filter(_ -> !isDateAlone),
                 time.to() - time.from() >= Fix.DAY - CLOCK_CHANGE);
     }
 
