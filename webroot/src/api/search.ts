@@ -1,14 +1,12 @@
 import type { Schemas } from '../schema'
 import { getJson, putJson, send } from './http'
 
-type DocumentedFilter = Schemas['SearchResults']['filters'][number]
-
 export type SearchMode = Schemas['SearchMode']
 export type FilterType = ParsedFilter['type']
 export type Span = Schemas['Highlights'][number]
 export type Hit = Schemas['SearchResult']
-export type ParsedFilter = Omit<DocumentedFilter, 'type'> & { type: DocumentedFilter['type'] | 'trip' }
-export type SearchResponse = Omit<Schemas['SearchResults'], 'filters'> & { filters: ParsedFilter[] }
+export type ParsedFilter = SearchResponse['filters'][number]
+export type SearchResponse = Schemas['SearchResults']
 export type ImmichResults = Schemas['ImmichResults']
 export type SearchRecord = Schemas['SearchRecord']
 export type SearchModels = Schemas['SearchModels']

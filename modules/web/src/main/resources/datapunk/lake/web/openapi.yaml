@@ -9424,8 +9424,8 @@ components:
             type: object
             required: [type, value, start, end]
             properties:
-              type: {type: string, enum: [time, kind, person, place, subject, label, has, not-subject, not-label, not-has, service, not-service]}
-              value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end. Several kinds are separated by commas.'}
+              type: {type: string, enum: [time, kind, person, place, subject, label, has, not-subject, not-label, not-has, service, not-service, trip]}
+              value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end. Several kinds are separated by commas, as are the periods of the trips that have a name.'}
               start: {type: integer}
               end: {type: integer}
         corrections:
