@@ -23,7 +23,7 @@ public record AnswerTimings(LakeProcess lake) {
     /** This is longer than the shortest time to live that the cache accepts. */
     private static final int EXPIRY_MILLIS = 1_050;
 
-    /** There are two for each subject, and then some for the conditions that all subjects share. */
+    /** There are two for each subject, and then some for the shared conditions and for related queries. */
     private static final List<String> QUESTIONS = List.of(
             "which places did I visit most", "when was I last in Utrecht",
             "days per country", "how many days was I in the Netherlands",
@@ -48,7 +48,9 @@ public record AnswerTimings(LakeProcess lake) {
             "who had a birthday", "when was Aaron Abel's birthday",
             "how many emails did I get after 6pm", "on how many days did I walk more than 3 km",
             "on how many days did I not listen to music", "which month had the fewest web pages",
-            "did I cycle or walk more", "how many kilomters did I cylce");
+            "did I cycle or walk more", "how many kilomters did I cylce",
+            "my average steps on days when I ran", "how many songs did I listen to during my runs",
+            "how many photos did I take on my trips", "how many emails did I get on days when I listened to music");
 
     private static final List<String> SEARCHES = List.of(
             "hotel booking",
