@@ -1,6 +1,7 @@
 package datapunk.lake.search.question;
 
 import datapunk.lake.bus.search.HistoryConditions.Mode;
+import datapunk.lake.bus.search.HistoryConditions.Service;
 import datapunk.lake.bus.search.HistoryConditions.Sport;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
@@ -27,14 +28,23 @@ final class AnchorClauseReader {
     /** Without an article, these are times of day and not the appointments of that name. */
     private static final Pattern MEAL = Pattern.compile("breakfast|lunch|dinner|\\w*essen|fruhstuck");
 
-    /** An anchor is a whole stay, so the time after an arrival cannot be asked about. */
+    /** An anchor is a whole stay, so "after I got home" would begin when the user left again. */
     private static final Pattern ARRIVAL =
             Pattern.compile(".*\\b(?:arriv\\w+|(?:got|get|came|come) (?:to|home)|nach hause)\\b.*");
 
     private static final Pattern MOVING_HOUSE = Pattern.compile(".*\\b(?:mov\\w+|relocat\\w+|\\w*gezogen|umzug)\\b.*");
     private static final Enum<?>[] PREPOSITIONS = {Cue.IN, Cue.TO, Cue.FROM, Cue.WITH};
     private static final Enum<?>[] NAMES = {
-        Cue.PLACE_NAME, Cue.HOME, Cue.WORK, Cue.ABROAD, Cue.PERSON_NAME, Cue.TITLE_NAME, Cue.MY, Cue.POSSESSIVE
+        Cue.PLACE_NAME,
+        Cue.HOME,
+        Cue.WORK,
+        Cue.ABROAD,
+        Cue.PERSON_NAME,
+        Cue.ARTIST_NAME,
+        Cue.TRACK_NAME,
+        Cue.TITLE_NAME,
+        Cue.MY,
+        Cue.POSSESSIVE
     };
 
     private final QuestionParser parser;
@@ -125,14 +135,18 @@ final class AnchorClauseReader {
             return false;
         }
         if (persons == 1) {
-            // A German clause ends with its auxiliary verb, and what follows belongs to the main part.
-            return !words.isGerman()
-                    || parts.stream()
-                            .dropWhile(part -> !part.is(Cue.PAST))
-                            .skip(1)
-                            .noneMatch(Words.class::isInstance);
+            return isVerbClause(parts);
         }
         return marker.has(Trait.CONJUNCTION) || endsWithNounPhrase(parts);
+    }
+
+    /** It begins with "I" or "the last time I". A German one ends with its auxiliary verb, and the rest is the main part's. */
+    private boolean isVerbClause(List<QuestionPart> parts) {
+        boolean beginsWithUser =
+                parts.stream().takeWhile(part -> !part.is(Cue.I)).allMatch(part -> part.is(Cue.FIRST, Cue.LAST));
+        boolean goesOn =
+                parts.stream().dropWhile(part -> !part.is(Cue.PAST)).skip(1).anyMatch(Words.class::isInstance);
+        return beginsWithUser && !(words.isGerman() && goesOn);
     }
 
     /** Only names, dates and limits may follow the last noun, or else the first word for a subject. */
@@ -149,7 +163,10 @@ final class AnchorClauseReader {
         return !parts.getLast().is(PREPOSITIONS)
                 && parts.stream()
                         .skip(head + 1L)
-                        .allMatch(part -> !(part instanceof Words) || part.is(PREPOSITIONS) || part.is(NAMES));
+                        .allMatch(part -> !(part instanceof Words)
+                                || part.is(PREPOSITIONS)
+                                || part.is(NAMES)
+                                || part.is(Service.values()));
     }
 
     private Optional<AnchorClause> interpret(Sentence sentence, String text) {

@@ -163,6 +163,10 @@ final class OperationChoice {
     private boolean isAboutWhereabouts() {
         boolean isDayAlone = sentence.phrases.isEmpty() && sentence.countDays() == 1;
         boolean asksWhatWasDone = sentence.has(Cue.WHAT) && sentence.has(Cue.DO, Subject.VISITS) && cues.by.isEmpty();
+        boolean isAtVenue =
+                sentence.select(Cue.PLACE_NAME, Cue.HOME, Cue.WORK).stream().anyMatch(place -> !place.is(Cue.AREA));
+        Refusal.CONTENT_OF_RECORD.applyIf(
+                asksWhatWasDone && sentence.has(Cue.DO) && isAtVenue && cues.subject == Subject.VISITS);
         boolean asksForTownAtTime = sentence.time.isPresent() && cues.by.isPresent();
         return (isDayAlone || sentence.has(Cue.WHERE, Grouping.PLACE) || asksWhatWasDone || asksForTownAtTime)
                 && cues.subject == Subject.VISITS

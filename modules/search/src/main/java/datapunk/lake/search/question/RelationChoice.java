@@ -5,6 +5,7 @@ import datapunk.lake.bus.search.HistoryRelation;
 import datapunk.lake.bus.search.HistoryRelation.Kind;
 import datapunk.lake.search.question.RelationMarker.Trait;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Chooses the relation that a marker means for a subject and an anchor. "After" is open-ended with "my trip to Rome",
@@ -12,6 +13,16 @@ import java.util.Optional;
  */
 final class RelationChoice {
     private static final Optional<String> NEXT_DAY = Optional.of("1");
+
+    private static final Set<Subject> LASTING = Set.of(Subject.WORKOUTS, Subject.MOVES, Subject.EVENTS);
+    private static final Set<Subject> BRIEF = Set.of(
+            Subject.PLAYS,
+            Subject.PHOTOS,
+            Subject.CONTACT,
+            Subject.POSTS,
+            Subject.SEARCHES,
+            Subject.PAGES,
+            Subject.NOTES);
 
     private final RelationMarker marker;
     private final AnchorClause anchor;
@@ -76,6 +87,9 @@ final class RelationChoice {
         if (anchor.isBeginning()) {
             return relate(Kind.SAME_DAY, NEXT_DAY);
         }
+        // A run hardly ever starts during a song, so "running while listening to music" would be a false zero.
+        Refusal.TWO_SUBJECTS.applyIf(
+                LASTING.contains(subject) && BRIEF.contains(anchor.query().subject()));
         boolean isNamedAsDay = anchor.isAbout(Subject.EVENTS)
                 && anchor.query().conditions().title().matches("(?iU).*(?:day|tag)\\b.*");
         boolean meansDays = marker.has(Trait.NEEDS_VERB)

@@ -78,6 +78,8 @@ final class RelationRules {
     }
 
     private void settleSubject(Sentence own, RelationChoice choice) {
+        // The place of a meeting does not say what happened there.
+        Refusal.CONTENT_OF_RECORD.applyIf(marker.kind() == Kind.DURING && !anchor.isLong() && asksWhatWasDone(own));
         // Heart rate and energy are known by the day, except those of a workout.
         if (marker.kind() == Kind.DURING
                 && anchor.isAbout(Subject.WORKOUTS)
@@ -129,13 +131,14 @@ final class RelationRules {
 
     /** "What did I do on my last trip" is answered by its places. */
     private static Optional<Decision> decidePlaces(OperationCues cues) {
-        boolean asksWhatWasDone = cues.subject == Subject.VISITS
-                && cues.sentence.phrases.stream().allMatch(word -> word.is(Cue.WHAT, Cue.DO, Cue.I, Cue.PAST))
-                && cues.sentence.has(Cue.DO)
-                && cues.sentence.countDays() > 1;
         return Optional.of(new Decision(
                         Rule.RELATED, Operation.RANK, Optional.of(Measure.DURATION), Optional.of(Grouping.PLACE)))
-                .filter(_ -> asksWhatWasDone);
+                .filter(_ -> asksWhatWasDone(cues.sentence) && cues.sentence.countDays() > 1);
+    }
+
+    private static boolean asksWhatWasDone(Sentence sentence) {
+        return sentence.has(Cue.DO)
+                && sentence.phrases.stream().allMatch(word -> word.is(Cue.WHAT, Cue.DO, Cue.I, Cue.PAST));
     }
 
     /** Nobody adds up the sleep of scattered nights, and "run and swim on the same day" counts days. */
@@ -155,7 +158,8 @@ final class RelationRules {
     /** The time before an anchor is compared with that after it, and some days with those that have no anchor. */
     private HistoryRelation findOpposite(HistoryRelation relation) {
         HistoryQuery related = relation.related();
-        if (relation.kind().isOrder() && relation.days().isEmpty()) {
+        if (relation.kind().isOrder()
+                && relation.days().orElse(HistoryRelation.OWN_DAY).equals(HistoryRelation.OWN_DAY)) {
             Kind later = anchor.isBeginning() ? Kind.SINCE : Kind.AFTER;
             return new HistoryRelation(
                     related,

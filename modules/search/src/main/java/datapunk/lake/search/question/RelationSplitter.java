@@ -6,6 +6,7 @@ import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.HistoryRelation.Kind;
 import datapunk.lake.search.question.ParsedQuestion.Understood;
+import datapunk.lake.search.question.QuestionPart.Words;
 import datapunk.lake.search.question.RelationMarker.Trait;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,24 @@ final class RelationSplitter {
     private static final Pattern OTHER_DAYS = Pattern.compile(
             "(?iU) (?:than|vs|versus|compared (?:to|with)|als) (?:(?:on |an )?(?:the |all )?(?:other days|anderen tagen)|otherwise|sonst"
                     + "|(?:(?:on )?(?:the )?days )?(?:when |that )?i (?:don t|didn t|do not|did not)|(?:on )?days without)$");
+
+    /** "How long after my trip did I swim" asks for the time in between. */
+    private static final Pattern ELAPSED_TIME = Pattern.compile(
+            "(?:.* )?(?:how (?:long|soon|many (?:hours|days|weeks|months|years))|wie (?:lange|viele (?:stunden|tage|wochen|monate|jahre)))");
+
+    private static final Enum<?>[] RESUMING = {
+        Cue.PAST,
+        Cue.PRESENT,
+        Cue.I,
+        Cue.WITH,
+        Cue.AVERAGE,
+        Cue.TOTAL,
+        Cue.EACH,
+        Cue.MORE,
+        Cue.MOST,
+        Cue.FIRST,
+        Cue.LAST
+    };
 
     private final QuestionParser parser;
     private final TypedWords words;
@@ -69,16 +88,15 @@ final class RelationSplitter {
     private boolean isPlausible(RelationMarker marker, int start) {
         boolean isAboutDays = saysBoth || words.joinFolded(0, start).matches(".*\\b(?:days|tage|tagen)\\b.*");
         return (marker.has(Trait.CONJUNCTION) ? isAboutDays : !saysBoth)
+                && !(marker.kind().isOrder()
+                        && ELAPSED_TIME.matcher(words.joinFolded(0, start)).matches())
                 && AnchorClauseReader.mayFollow(marker, words, start + marker.length());
     }
 
     private Optional<Reading> readAt(RelationMarker marker, int start) {
         int from = start + marker.length();
         for (int end = Math.min(words.size(), from + MAX_CLAUSE); end > from; end--) {
-            // The destination of "my trip to Rome" belongs to the trip.
-            if (end < words.size()
-                    && words.folded.get(end).matches("to|nach")
-                    && words.findMeanings(end - 1, 1).contains(Subject.TRIPS)) {
+            if (end < words.size() && !mayResumeAt(end, start == 0)) {
                 continue;
             }
             List<String> rest = new ArrayList<>(words.typed);
@@ -95,6 +113,24 @@ final class RelationSplitter {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether the main part may go on at a word. The destination of "my trip to Rome" belongs to the trip, and a date is
+     * never cut. In English, a clause within a question ends only before a verb or a word such as "on average".
+     */
+    private boolean mayResumeAt(int word, boolean isClauseFirst) {
+        String text = words.folded.get(word);
+        boolean isDestination =
+                text.matches("to|nach") && words.findMeanings(word - 1, 1).contains(Subject.TRIPS);
+        if (isDestination || text.matches("\\d.*") || words.folded.get(word - 1).matches("\\d\\d?")) {
+            return false;
+        }
+        var next = new Words(text, words.findMeanings(word, words.measurePhrase(word)));
+        return isClauseFirst
+                || words.isGerman()
+                || next.is(RESUMING)
+                || (words.isKnown(word) && next.meanings().isEmpty());
     }
 
     private Optional<Reading> join(TypedWords main, RelationMarker marker, AnchorClause anchor) {
