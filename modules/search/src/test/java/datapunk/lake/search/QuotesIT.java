@@ -94,6 +94,7 @@ class QuotesIT {
     @CsvSource(delimiter = '|', textBlock = """
             How much was the hotel in Porto?         | Total: EUR 212.00
             which locker did I have in Porto         | locker 31
+            price of my hotel in Porto               | Total: EUR 212.00
             Which locker did I have on 4 April 2019? | locker 31
             which locker has my bags                 | locker 77
             my chess club number                     | 550912

@@ -29,7 +29,7 @@ public final class QuestionForm {
     private static final Pattern OPENING =
             Pattern.compile(LEAD + "(?:" + INTERROGATIVE + "(?! to )|" + INVERSION + "|" + REQUEST + ") ");
     private static final Pattern ASKING = Pattern.compile("\\b" + INTERROGATIVE + "\\b");
-    private static final Pattern POSSESSIVE = Pattern.compile("(?:my|our|meine?|unsere?) ");
+    private static final Pattern POSSESSIVE = Pattern.compile("\\b(?:my|our|mein(?:e[mnrs]?)?|unser(?:e[mnrs]?)?) ");
     private static final Pattern FACT = Pattern.compile("\\b(?:number|code|id|pin|iban|reference|address|deadline|date"
             + "|size|price|seat|password|\\w*(?:nummer|code|adresse|frist|datum|grosse|preis|passwort|zeichen))\\b");
 
@@ -61,8 +61,7 @@ public final class QuestionForm {
         }
         String plain = String.join(" ", words);
         boolean hasMark = text.stripTrailing().endsWith("?");
-        if ((hasMark || POSSESSIVE.matcher(plain).lookingAt())
-                && FACT.matcher(plain).find()) {
+        if ((hasMark || POSSESSIVE.matcher(plain).find()) && FACT.matcher(plain).find()) {
             return true;
         }
         return words.size() >= MIN_WORDS
