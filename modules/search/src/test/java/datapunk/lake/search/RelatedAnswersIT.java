@@ -118,6 +118,9 @@ class RelatedAnswersIT {
             total steps relation=before TRIP related_days=1-2                   | 5000
             total steps relation=after TRIP                                     | 26000
             total steps relation=during related={'subject':'events','title':'Fair'} | 15000
+            total steps relation=after related={'subject':'visits','place':'Sweden','to':'2019-04-04'} | 26000
+            total steps relation=during related={'subject':'trips','from':'2019-04-05','to':'2019-04-05'} related_unique=true | 15000
+            total steps relation=same-day related={'subject':'visits','place':'Sweden','to':'2019-04-04'} | 4000
             total sleep relation=during TRIP                                    | 18000
             total sleep relation=before TRIP                                    | 25200
             total workouts relation=during TRIP                                 | 12000

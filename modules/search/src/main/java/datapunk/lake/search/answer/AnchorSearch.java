@@ -3,6 +3,7 @@ package datapunk.lake.search.answer;
 import datapunk.lake.bus.search.AnswersApi.Candidate;
 import datapunk.lake.bus.search.HistoryAnswer;
 import datapunk.lake.bus.search.HistoryQuery;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.HistoryRelation;
 import datapunk.lake.bus.search.HistoryRelation.Kind;
 import datapunk.lake.bus.store.ItemId;
@@ -23,9 +24,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the related query of a question. It keeps the times of all anchors, but only the latest few themselves. */
@@ -57,7 +60,14 @@ final class AnchorSearch {
         HistoryQuery related = RelationValidator.toScan(relation.related());
         var winners = new Aggregation(related, 0, OptionalInt.empty());
         boolean hasWinner = RelationValidator.selectsOneRecord(related);
-        var scan = new FactScan(data, related, place, Optional.empty(), hasWinner ? winners::add : this::addFact);
+        Consumer<Fact> matches = hasWinner ? winners::add : fact -> add(readAnchor(fact));
+        boolean isWhole = needsWholeRecords(related);
+        HistoryQuery scanned = isWhole ? related.withPeriod(Optional.empty(), Optional.empty()) : related;
+        var scan = new FactScan(data, scanned, place, Optional.empty(), fact -> {
+            if (fact.isDated() && (!isWhole || overlaps(readAnchor(fact), related))) {
+                matches.accept(fact);
+            }
+        });
         var anchors = new AnchorReader(scan);
         reader = anchors;
         if (!scan.run()) {
@@ -66,15 +76,33 @@ final class AnchorSearch {
         if (hasWinner && related.by().isPresent()) {
             winners.listWinningDays(scan).forEach(day -> add(anchors.readDay(day)));
         } else if (hasWinner) {
-            winners.listWinners().forEach(this::addFact);
+            winners.listWinners().forEach(fact -> add(readAnchor(fact)));
         }
         return count > 0;
     }
 
-    private void addFact(Fact fact) {
-        if (fact.isDated() && reader != null) {
-            add(reader.read(fact));
-        }
+    /**
+     * Whether the period of the related query only picks visits or trips. "After my visit to Spain in April" begins at
+     * its end in May, whereas "days at home in April" end with the month.
+     */
+    private boolean needsWholeRecords(HistoryQuery related) {
+        boolean isOfAllTheirDays = !relation.kind().isOrder()
+                && relation.days().isEmpty()
+                && !relation.isUnique()
+                && !RelationValidator.selectsOneRecord(related);
+        return (related.subject() == Subject.VISITS || related.subject() == Subject.TRIPS)
+                && related.by().isEmpty()
+                && !SubjectRules.selectsDaysByCount(related)
+                && !isOfAllTheirDays;
+    }
+
+    private static boolean overlaps(Anchor anchor, HistoryQuery related) {
+        return !anchor.lastDay().isBefore(related.from().orElse(LocalDate.MIN))
+                && !anchor.firstDay().isAfter(related.to().orElse(LocalDate.MAX));
+    }
+
+    private Anchor readAnchor(Fact fact) {
+        return Objects.requireNonNull(reader).read(fact);
     }
 
     private void add(Anchor anchor) {
