@@ -27,7 +27,7 @@ final class RelationSplitter {
 
     /** These words say that both parts of a conjunction are meant, or that the other days are the second side. */
     private static final Pattern BOTH = Pattern.compile(
-            "(?iU)\\b(?:(?:on|in) (?:the same|one) day(?! as| that| when| i\\b)|am (?:selben|gleichen) tag(?! wie| als| an dem)|both)\\b");
+            "(?iU)\\b(?:(?:on|in) the same day(?! as| that| when| i\\b)|am (?:selben|gleichen) tag(?! wie| als| an dem)|both)\\b");
 
     private static final Pattern OTHER_DAYS = Pattern.compile(
             "(?iU) (?:than|vs|versus|compared (?:to|with)|als) (?:(?:on |an )?(?:the |all )?(?:other days|anderen tagen)|otherwise|sonst"
