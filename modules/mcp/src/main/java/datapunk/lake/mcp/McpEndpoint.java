@@ -3,10 +3,14 @@ package datapunk.lake.mcp;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.SubjectSummary;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.mcp.tool.LakeView;
+import datapunk.lake.mcp.tool.ToolList;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -67,8 +71,14 @@ public final class McpEndpoint {
 
     private synchronized Protocol protocol() {
         if (protocol == null) {
-            protocol = new Protocol(version);
+            protocol = new Protocol(version, ToolList.create(listSubjects()));
         }
         return protocol;
+    }
+
+    private List<SubjectSummary> listSubjects() {
+        return bus.ask(AnswersApi.SUBJECTS, new AnswersApi.ListSubjects())
+                .await()
+                .subjects();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import datapunk.lake.mcp.McpEndpoint.Response;
 import datapunk.lake.mcp.tool.LakeView;
+import datapunk.lake.mcp.tool.Tool;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.json.schema.jackson2.DefaultJsonSchemaValidator;
@@ -45,11 +46,11 @@ final class Protocol {
     private final McpJsonMapper json;
     private final Transport transport = new Transport();
 
-    Protocol(String version) {
+    Protocol(String version, List<Tool> offered) {
         SDK_LOG.setLevel(Level.OFF);
         var mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         json = new JacksonMcpJsonMapper(mapper);
-        var tools = new ToolCatalogue(json);
+        var tools = new ToolCatalogue(json, offered);
         McpServer.async(transport)
                 .serverInfo(McpSchema.Implementation.builder("datapunk-lake", version)
                         .title("Datapunk Lake")

@@ -2,18 +2,9 @@ package datapunk.lake.mcp;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.mcp.tool.AnswerTool;
 import datapunk.lake.mcp.tool.Arguments;
-import datapunk.lake.mcp.tool.DayTool;
 import datapunk.lake.mcp.tool.LakeView;
-import datapunk.lake.mcp.tool.ListeningTool;
-import datapunk.lake.mcp.tool.MeasurementsTool;
-import datapunk.lake.mcp.tool.PeopleTools;
-import datapunk.lake.mcp.tool.PlaceTools;
-import datapunk.lake.mcp.tool.SearchTools;
-import datapunk.lake.mcp.tool.StatisticsTool;
 import datapunk.lake.mcp.tool.Tool;
-import datapunk.lake.mcp.tool.WorkoutsTool;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.server.McpStatelessServerFeatures.AsyncToolSpecification;
@@ -30,24 +21,12 @@ import reactor.core.publisher.Mono;
 final class ToolCatalogue {
     private static final Logger LOG = Logger.getLogger(ToolCatalogue.class.getName());
     private static final String VIEW = "view";
-    private static final List<Tool> TOOLS = List.of(
-            SearchTools.SEARCH,
-            SearchTools.RECORD,
-            AnswerTool.TOOL,
-            DayTool.TOOL,
-            PeopleTools.PEOPLE,
-            PeopleTools.PERSON,
-            PlaceTools.PLACES,
-            PlaceTools.VISITS,
-            PlaceTools.TRIPS,
-            MeasurementsTool.TOOL,
-            WorkoutsTool.TOOL,
-            ListeningTool.TOOL,
-            StatisticsTool.TOOL);
 
     private final McpJsonMapper json;
+    private final List<Tool> tools;
 
-    ToolCatalogue(McpJsonMapper json) {
+    ToolCatalogue(McpJsonMapper json, List<Tool> tools) {
+        this.tools = tools;
         this.json = json;
     }
 
@@ -60,11 +39,11 @@ final class ToolCatalogue {
     }
 
     List<AsyncToolSpecification> specifications() {
-        return TOOLS.stream().map(this::specification).toList();
+        return tools.stream().map(this::specification).toList();
     }
 
     boolean isListed(McpTransportContext context, String name) {
-        return TOOLS.stream().anyMatch(tool -> tool.name().equals(name) && tool.isUsable(view(context)));
+        return tools.stream().anyMatch(tool -> tool.name().equals(name) && tool.isUsable(view(context)));
     }
 
     private AsyncToolSpecification specification(Tool tool) {

@@ -19,6 +19,7 @@ import datapunk.lake.search.browse.TopicBrowser;
 import datapunk.lake.search.question.PhotoCountReader;
 import datapunk.lake.search.question.QuestionParser;
 import datapunk.lake.search.subject.CallerData;
+import datapunk.lake.search.subject.SubjectRules;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -62,6 +63,7 @@ final class AnswerVerticle extends VerticleBase {
                 request -> submit(
                         request.asker(),
                         data -> new AnswerEngine(data).answer(request.query(), request.offset(), request.limit())));
+        bus.answer(AnswersApi.SUBJECTS, _ -> Future.succeededFuture(SubjectRules.summariseAll()));
         bus.answer(AnswersApi.INTERPRET, this::interpret);
         bus.answer(
                 BrowseApi.RANK_PLAYS,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.web.WebRig.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -43,6 +44,7 @@ class McpVerticleTest {
     @BeforeAll
     static void start(@TempDir Path folder) {
         rig = new WebRig(folder, false, 1000);
+        rig.bus.answer(AnswersApi.SUBJECTS, _ -> Future.succeededFuture(new AnswersApi.Subjects(List.of())));
     }
 
     @AfterAll

@@ -31,7 +31,31 @@ public final class AnswersApi {
     /** Returns a few questions that the caller's data can answer. */
     public static final Call<Suggest, SuggestedQuestions> SUGGEST = new Call<>("search.questions.suggest", DEADLINE);
 
+    /** Returns what can be asked about each subject. */
+    public static final Call<ListSubjects, Subjects> SUBJECTS = new Call<>("search.subjects.list", DEADLINE);
+
     private AnswersApi() {}
+
+    /** Requests the subjects, which are the same for all accounts. */
+    public record ListSubjects() implements BusMessage {}
+
+    /** All subjects. */
+    public record Subjects(List<SubjectSummary> subjects) implements BusMessage {}
+
+    /**
+     * What can be asked about a subject, apart from what applies to all.
+     *
+     * @param needs the kinds of data of which a caller must be allowed at least one
+     * @param conditions the names of parameters
+     * @param hasFuture whether the operation {@code next} applies
+     */
+    public record SubjectSummary(
+            HistoryQuery.Subject subject,
+            Set<KindGroup> needs,
+            List<HistoryQuery.Measure> measures,
+            List<String> conditions,
+            List<HistoryQuery.Grouping> groupings,
+            boolean hasFuture) {}
 
     /**
      * Who asks.

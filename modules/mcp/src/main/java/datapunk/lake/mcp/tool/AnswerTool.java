@@ -6,6 +6,7 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.Compute;
+import datapunk.lake.bus.search.AnswersApi.SubjectSummary;
 import datapunk.lake.bus.search.ComparedSides;
 import datapunk.lake.bus.search.HistoryConditions.Channel;
 import datapunk.lake.bus.search.HistoryConditions.Direction;
@@ -19,6 +20,7 @@ import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.HistoryQueryReader;
 import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -30,27 +32,7 @@ public final class AnswerTool {
             Compute an exact answer about the user's history: where, when first, last or next, how often, how much, \
             which most or least, or a comparison. Prefer this to adding up pages of other tools. The subjects, with \
             their measures and own arguments:
-            - visits: count, duration; kind of place; at gives the stays of up to 7 days, or with time the stay or move \
-            at that time
-            - days (spent somewhere): days, nights; kind of place
-            - countries: only the operations count and rank
-            - trips: count, nights, days; title
-            - homes: days, count, duration; first and last give the day of moving in
-            - moves: count, distance, duration; mode (a flight is plane), direction to or from the place; by mode
-            - contact: count, duration of calls; person, channel, service, direction sent or received; by person
-            - encounters (seeing a person, from past appointments and photos): count; person; by person
-            - events (appointments): count, duration; title, person; by title or person; next
-            - birthdays: person; next
-            - workouts: count, distance, duration, heart_rate, energy, elevation; sport, title; by sport
-            - steps: count
-            - sleep: duration; kind for one phase
-            - health: value; kind is required
-            - plays (music): count, duration; artist, track, service; by artist or track
-            - watches (films, episodes, videos): count, duration; title, kind, service; by title
-            - searches, pages (web pages): count; title, service; by title
-            - posts: count; service
-            - notes: count; title
-            - photos: count; person, shows; by person
+            SUBJECTS
             Most take place, weekdays, from, to, hours, min, max, without, the measure days, and by hour, day, week, \
             month, year, weekday, place, town or country. For example, days in each country are operation=rank \
             subject=days by=country, the longest run is operation=largest subject=workouts sport=run measure=distance, \
@@ -60,11 +42,15 @@ public final class AnswerTool {
             records_without_value, ties (others with the winning value) and from_photos (days known only from photos). \
             A result with unanswered is not zero; if a name or anchor is ambiguous, call again with a candidate's interpretation.""";
 
-    /** The tool. */
-    public static final Tool TOOL = new Tool(
-            "answer_question", "Answer a question", DESCRIPTION, Tool.ANY_KIND, describeInput(), AnswerTool::answer);
+    /** The name of the tool. */
+    public static final String NAME = "answer_question";
 
     private AnswerTool() {}
+
+    static Tool create(List<SubjectSummary> subjects) {
+        String description = DESCRIPTION.replace("SUBJECTS", SubjectList.write(subjects));
+        return new Tool(NAME, "Answer a question", description, Tool.ANY_KIND, describeInput(), AnswerTool::answer);
+    }
 
     private static InputSchema describeInput() {
         var schema = new InputSchema()

@@ -37,13 +37,17 @@ public final class IndexedSubjects {
 
     /** Lists the data that a caller must be allowed to read for a question about such a subject, other than places. */
     public static Set<KindGroup> listGroups(HistoryQuery query) {
-        if (query.subject() == Subject.ENCOUNTERS) {
+        return listGroups(query.subject(), query.conditions().channel().orElse(Channel.WRITTEN));
+    }
+
+    static Set<KindGroup> listGroups(Subject subject, Channel channel) {
+        if (subject == Subject.ENCOUNTERS) {
             return Set.of(KindGroup.APPOINTMENTS, KindGroup.PHOTOS);
         }
-        if (query.subject() != Subject.CONTACT) {
-            return Set.of(describe(query.subject()).group());
+        if (subject != Subject.CONTACT) {
+            return Set.of(describe(subject).group());
         }
-        return switch (query.conditions().channel().orElse(Channel.WRITTEN)) {
+        return switch (channel) {
             case EMAIL -> Set.of(KindGroup.MAIL);
             case CHAT, CALL -> Set.of(KindGroup.CHATS);
             case WRITTEN -> Set.of(KindGroup.MAIL, KindGroup.CHATS);

@@ -12,6 +12,8 @@ import static datapunk.lake.bus.search.HistoryQuery.Measure.VALUE;
 import static datapunk.lake.model.kind.KindGroup.HEALTH;
 import static datapunk.lake.model.kind.KindGroup.PLACES;
 
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.HistoryConditions.Channel;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What can be asked about a subject.
@@ -75,6 +78,25 @@ public record SubjectRules(
                 new SubjectRules(PLACES, false, List.of(DAYS, COUNT, DURATION), Set.of(), Set.of(), HomeFacts::read);
             default -> IndexedSubjects.describe(subject);
         };
+    }
+
+    /** Summarises the rules of all subjects. */
+    public static AnswersApi.Subjects summariseAll() {
+        return new AnswersApi.Subjects(
+                Stream.of(Subject.values()).map(SubjectRules::summarise).toList());
+    }
+
+    private static AnswersApi.SubjectSummary summarise(Subject subject) {
+        SubjectRules rules = of(subject);
+        return new AnswersApi.SubjectSummary(
+                subject,
+                IndexedSubjects.contains(subject)
+                        ? IndexedSubjects.listGroups(subject, Channel.WRITTEN)
+                        : Set.of(rules.group),
+                rules.measures,
+                rules.conditions.stream().sorted().toList(),
+                rules.groupings.stream().sorted().toList(),
+                rules.hasFuture());
     }
 
     /** Whether its records may lie in the future. */
