@@ -5,10 +5,10 @@
   import { kindName, separateKinds } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
-  import { kinds } from '../state/kinds.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
+  import KindPicker from './KindPicker.svelte'
   import Section from './Section.svelte'
 
   /** Lists, creates and revokes the read-only keys for the API and MCP. */
@@ -30,8 +30,6 @@
     void lake.dataVersion
     apiKeys().then((found) => (all = found), (e: unknown) => (problem = errorText(e)))
   })
-
-  const toggle = (kind: string) => (chosen = chosen.includes(kind) ? chosen.filter((other) => other !== kind) : [...chosen, kind])
 
   async function change(action: () => Promise<void>) {
     if (busy) return
@@ -93,12 +91,7 @@
     {#if adding}
       <form onsubmit={create}>
         <label>{s.name}<input class="input" bind:value={name} placeholder={s.nameExample} autocomplete="off" required /></label>
-        <p>{s.kinds} <button type="button" class="link" onclick={() => (chosen = kinds.all.map((kind) => kind.name))}>{s.all}</button></p>
-        <div class="kinds" role="group" aria-label={s.kinds}>
-          {#each kinds.all as { name: kind } (kind)}
-            <button type="button" class="chip" aria-pressed={chosen.includes(kind)} title={w.add.kinds[kind]?.about} onclick={() => toggle(kind)}>{kindName(kind)}</button>
-          {/each}
-        </div>
+        <KindPicker bind:chosen />
         <label>
           {s.expiry}
           <select class="input" bind:value={days}>
@@ -138,16 +131,6 @@
     padding: var(--s16);
     outline: 0;
     overflow-wrap: anywhere;
-  }
-
-  .kinds {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s8);
-  }
-
-  form .link {
-    margin-inline-start: var(--s8);
   }
 
   @media (min-width: 701px) {
