@@ -157,6 +157,8 @@ export const purposes = {
   support_reading: 'Findet die Tage, zu denen eine Datei beigetragen hat, zum Rückgängigmachen.',
   tail_pkey: 'Liest zwischengespeicherte Live-Daten der Reihe nach.',
   thumbnail_pkey: 'Findet ein Vorschaubild.',
+  llm_model_pkey: 'Findet das Sprachmodell des Lakes.',
+  llm_consent_pkey: 'Findet die Datenarten, die ein Konto dem Sprachmodell erlaubt.',
   tile_consent_pkey: 'Findet den Kachelserver, den ein Konto für Straßennamen erlaubt.',
   timeline_pack_pkey: 'Findet die Aufenthalte und Wege eines langen Zeitraums.',
   timeline_pkey: 'Findet den Stand der Zeitleiste eines Kontos.',

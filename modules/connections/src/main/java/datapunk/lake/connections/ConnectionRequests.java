@@ -137,7 +137,7 @@ final class ConnectionRequests {
         Optional<StoredConnection> stored =
                 draft.id().map(id -> table.read(sql -> findExisting(sql, draft.owner(), id)));
         return SettingsValidator.complete(
-                draft.settings(), stored.map(one -> table.cipher().decrypt(one).orElseGet(one::withoutSecrets)));
+                draft.settings(), stored.map(one -> one.decrypt(table.cipher()).orElseGet(one::withoutSecrets)));
     }
 
     /** With OAuth, the tokens are those of a new sign-in, or else those that the connection may keep. */
@@ -182,7 +182,7 @@ final class ConnectionRequests {
                     .exception();
         }
         for (StoredConnection one : all) {
-            ConnectionSettings other = table.cipher().decrypt(one).orElseGet(one::withoutSecrets);
+            ConnectionSettings other = one.decrypt(table.cipher()).orElseGet(one::withoutSecrets);
             if (!one.isRemoved()
                     && other.kind() == settings.kind()
                     && other.address().equals(settings.address())

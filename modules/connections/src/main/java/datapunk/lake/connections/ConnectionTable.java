@@ -1,6 +1,7 @@
 package datapunk.lake.connections;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Statements;

@@ -2,8 +2,11 @@ package datapunk.lake.connections;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.bus.connections.LlmApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.connections.llm.LlmRequests;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.pg.Database;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -11,12 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.function.Supplier;
 
-/** Answers the calls of {@link ConnectionsApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
+/** Answers the calls of {@link ConnectionsApi} and {@link LlmApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
 final class ConnectionsVerticle extends VerticleBase {
     private static final long REQUEST_MILLIS = 45_000;
     private final Bus bus;
     private final Database database;
     private final ConnectionRequests requests;
+    private final LlmRequests llm;
     private final SyncScheduler scheduler;
     private final Phaser finishedImports = new Phaser(1);
 
@@ -26,6 +30,7 @@ final class ConnectionsVerticle extends VerticleBase {
         var table = new ConnectionTable(database.writers(2), new SecretCipher(config.keyFile()));
         var sources = new RemoteSources();
         requests = new ConnectionRequests(table, sources);
+        llm = new LlmRequests(table.pool(), table.cipher());
         scheduler = new SyncScheduler(
                 table,
                 connection -> new SyncRun(
@@ -41,6 +46,13 @@ final class ConnectionsVerticle extends VerticleBase {
         bus.answer(ConnectionsApi.PAUSE, asked -> change(() -> requests.pause(asked)));
         bus.answer(ConnectionsApi.SYNC, asked -> change(() -> requests.startSync(asked)));
         bus.answer(ConnectionsApi.REMOVE, asked -> change(() -> requests.remove(asked)));
+        bus.answer(LlmApi.STATUS, asked -> runBlocking(() -> llm.readStatus(asked.owner())));
+        bus.answer(LlmApi.SAVE, asked -> runBlocking(() -> llm.save(asked)));
+        bus.answer(LlmApi.COMPLETE, asked -> runBlocking(() -> llm.complete(asked)));
+        bus.answer(LlmApi.REMOVE, _ -> runBlocking(llm::remove));
+        bus.answer(LlmApi.ALLOW, asked -> runBlocking(() -> llm.allow(asked)));
+        bus.answer(LlmApi.DENY, asked -> runBlocking(() -> llm.deny(asked.owner())));
+        bus.answer(LlmApi.AUTHORISE, asked -> runBlocking(() -> llm.authorise(asked.owner())));
         bus.subscribe(AccountApi.UNFENCED, _ -> scheduler.wake());
         bus.subscribe(IngestApi.FINISHED, _ -> finishedImports.arrive());
         scheduler.start();

@@ -5,6 +5,7 @@ import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.connections.oauth.MicrosoftAuthority;
 import datapunk.lake.connections.oauth.MicrosoftAuthority.DeviceCode;
 import datapunk.lake.connections.oauth.OAuthTokens;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;

@@ -3,6 +3,7 @@ package datapunk.lake.connections;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionSettings.Kind;
 import datapunk.lake.bus.connections.ConnectionStatus;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.model.Owner;
 import io.vertx.core.json.JsonArray;
@@ -25,7 +26,12 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
         return status.state() == ConnectionStatus.State.REMOVING || status.state() == ConnectionStatus.State.REMOVED;
     }
 
-    ConnectionSettings withSecrets(String address, String password) {
+    /** Returns the settings with their secrets, unless they were encrypted with another key. */
+    Optional<ConnectionSettings> decrypt(SecretCipher cipher) {
+        return cipher.open(id(), secret).map(secrets -> withSecrets(secrets.getString(0), secrets.getString(1)));
+    }
+
+    private ConnectionSettings withSecrets(String address, String password) {
         return new ConnectionSettings(
                 status.kind(),
                 status.name(),

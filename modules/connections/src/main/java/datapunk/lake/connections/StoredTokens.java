@@ -3,6 +3,7 @@ package datapunk.lake.connections;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.connections.oauth.OAuthTokens;
 import datapunk.lake.connections.oauth.TokenStore;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.model.Owner;
 import java.util.UUID;
@@ -35,8 +36,7 @@ record StoredTokens(ConnectionTable table, Owner owner, UUID id, ConnectionSetti
     }
 
     private ConnectionSettings decrypt(StoredConnection stored) {
-        ConnectionSettings current = table.cipher()
-                .decrypt(stored)
+        ConnectionSettings current = stored.decrypt(table.cipher())
                 .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING));
         if (!SettingsValidator.mayKeepSecret(current, settings)) {
             throw new CancellationException("The connection has been changed.");

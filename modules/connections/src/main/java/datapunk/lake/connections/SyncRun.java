@@ -6,6 +6,7 @@ import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.bus.connections.FolderCount;
 import datapunk.lake.connections.oauth.TokenStore;
+import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncPostponedException;
 import datapunk.lake.connections.source.SyncTarget;
@@ -90,8 +91,8 @@ final class SyncRun implements SyncTarget {
                 return writeIfCurrent("removed", shard, connection.id());
             }
             imports.awaitUnfinished();
-            ConnectionSettings settings = table.cipher()
-                    .decrypt(connection)
+            ConnectionSettings settings = connection
+                    .decrypt(table.cipher())
                     .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING));
             Optional<TokenStore> tokens =
                     settings.oauth().map(_ -> new StoredTokens(table, connection.owner(), connection.id(), settings));

@@ -108,7 +108,8 @@ public final class Schema {
             "V093_document_edits",
             "V094_former_conversations",
             "V095_health_means",
-            "V096_photo_embeddings");
+            "V096_photo_embeddings",
+            "V097_language_model");
 
     private Schema() {}
 

@@ -1,4 +1,4 @@
-package datapunk.lake.connections;
+package datapunk.lake.connections.secret;
 
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.connections.source.SyncFailure;
@@ -22,16 +22,18 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Encrypts addresses and passwords with AES-GCM. It reads the key for each use, so a copied key needs no restart. */
-record SecretCipher(Path keyFile) {
-    static final String KEY_MISSING =
+public record SecretCipher(Path keyFile) {
+    /** What a connection says if its secret cannot be decrypted. */
+    public static final String KEY_MISSING =
             "The key that protects this connection's secret is missing, as it is after a restore or a move. Enter the password or calendar address again, or sign in again.";
+
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Returns a name for the key that reveals nothing about it, or an empty text if there is no usable key. */
-    String readKeyId() {
+    public String readKeyId() {
         try {
             return new Sha256().add("connections").add(readKey()).id().toString();
         } catch (IOException _) {
@@ -39,12 +41,13 @@ record SecretCipher(Path keyFile) {
         }
     }
 
-    String encrypt(UUID id, ConnectionSettings settings) {
+    /** Seals the address and the password of a connection. */
+    public String encrypt(UUID id, ConnectionSettings settings) {
         return seal(id, JsonArray.of(settings.address(), settings.password()));
     }
 
     /** Returns the nonce and the ciphertext in Base64. Only the same ID opens them. */
-    String seal(UUID id, JsonArray content) {
+    public String seal(UUID id, JsonArray content) {
         try {
             if (!Files.exists(keyFile)) {
                 createKey();
@@ -61,14 +64,8 @@ record SecretCipher(Path keyFile) {
         }
     }
 
-    /** Returns the settings of a connection with their secrets, unless they were encrypted with another key. */
-    Optional<ConnectionSettings> decrypt(StoredConnection stored) {
-        return open(stored.id(), stored.secret())
-                .map(secrets -> stored.withSecrets(secrets.getString(0), secrets.getString(1)));
-    }
-
     /** Returns what was sealed, unless it is damaged or was sealed with another key or ID. */
-    Optional<JsonArray> open(UUID id, String text) {
+    public Optional<JsonArray> open(UUID id, String text) {
         try {
             byte[] sealed = Base64.getMimeDecoder().decode(text);
             if (sealed.length < NONCE_BYTES + TAG_BYTES) {

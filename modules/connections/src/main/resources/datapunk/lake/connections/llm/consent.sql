@@ -1,0 +1,1 @@
+select model_id, kinds from llm_consent where shard_key = ?

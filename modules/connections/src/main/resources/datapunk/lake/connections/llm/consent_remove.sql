@@ -1,0 +1,1 @@
+delete from llm_consent where shard_key = ?

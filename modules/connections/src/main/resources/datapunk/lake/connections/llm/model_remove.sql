@@ -1,0 +1,1 @@
+delete from llm_model where shard_key = ?
