@@ -8,12 +8,16 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-mcp</artifactId>
-  <description>The Model Context Protocol server.</description>
+  <description>The tools for language models: the MCP server, and questions to a model.</description>
 
   <dependencies>
     <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-bus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-edge</artifactId>
     </dependency>
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
@@ -36,6 +40,11 @@
       <!-- The SDK logs through SLF4J. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -63,7 +63,7 @@ class ArchitectureTest {
             Map.entry("connections", Set.of("objects", "formats", "timeline", "edge", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("shards", Set.of("objects", "edge", "geo", "bus", "model")),
-            Map.entry("mcp", Set.of("bus", "model")),
+            Map.entry("mcp", Set.of("edge", "bus", "model")),
             Map.entry("web", Set.of("geo", "objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
             Map.entry("pubsub", Set.of("bus", "model")),

@@ -7,6 +7,7 @@ import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.SubjectSummary;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.mcp.tool.LakeView;
+import datapunk.lake.mcp.tool.ShortTool;
 import datapunk.lake.mcp.tool.ToolList;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
@@ -74,6 +75,11 @@ public final class McpEndpoint {
             protocol = new Protocol(version, ToolList.create(listSubjects()));
         }
         return protocol;
+    }
+
+    /** Lists the short forms of the tools that a caller with these kinds of data can use. Blocks. */
+    public List<ShortTool> listShortTools(Set<KindGroup> allowed) {
+        return ShortTool.list(listSubjects(), allowed);
     }
 
     private List<SubjectSummary> listSubjects() {

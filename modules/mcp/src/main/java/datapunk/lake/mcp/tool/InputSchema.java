@@ -3,6 +3,7 @@ package datapunk.lake.mcp.tool;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.SequencedMap;
 
 /** Builds the JSON Schema of a tool's arguments. The SDK validates every call against it. */
 public final class InputSchema {
@@ -71,6 +72,21 @@ public final class InputSchema {
     /** The schema as JSON. */
     public String encode() {
         return schema.encode();
+    }
+
+    boolean has(String name) {
+        return properties.containsKey(name);
+    }
+
+    /** Returns a schema with only the types and choices of some arguments, and with other descriptions, which may be empty. */
+    JsonObject shorten(SequencedMap<String, String> descriptions) {
+        var kept = new JsonObject();
+        descriptions.forEach((name, description) -> {
+            JsonObject property = Results.pick(properties.getJsonObject(name).copy(), "type", "enum", "items");
+            Results.putText(property, "description", description);
+            kept.put(name, property);
+        });
+        return Results.pick(schema, "type", "required").put("properties", kept);
     }
 
     private static JsonObject oneOf(List<String> values) {

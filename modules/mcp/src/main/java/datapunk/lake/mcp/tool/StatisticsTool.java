@@ -26,6 +26,7 @@ public final class StatisticsTool {
             Tool.ANY_KIND,
             new InputSchema()
                     .integer("year", 1, 9998, "Summarise only this year. Record counts are always for all time.")
+                    .flag("periods", "Whether to add the first and last day of each kind of data. Default: false.")
                     .paging(PAGING),
             StatisticsTool::statistics);
 
@@ -82,6 +83,9 @@ public final class StatisticsTool {
         countPlaceRecords(view, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
+        if (arguments.flag("periods", false)) {
+            result.put("periods", DataPeriods.find(view, summary));
+        }
         if (!view.allows(KindGroup.PLACES)) {
             return result;
         }
