@@ -1,7 +1,7 @@
 import type { Schemas } from '../schema'
 import { getJson } from './http'
 
-export const AUDIT_CATEGORIES = ['sign-ins', 'failures', 'access', 'exports', 'deletions', 'administration'] as const
+export const AUDIT_CATEGORIES = ['sign-ins', 'failures', 'access', 'exports', 'deletions', 'administration', 'llm'] as const
 export type AuditCategory = (typeof AUDIT_CATEGORIES)[number]
 export type AuditEntry = Schemas['AuditEntry']
 export type AuditEntries = Schemas['AuditEntries']

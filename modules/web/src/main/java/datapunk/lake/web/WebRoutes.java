@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.edge.outbound.ShardConnections;
 import datapunk.lake.mcp.McpEndpoint;
+import datapunk.lake.mcp.ask.AskService;
 import datapunk.lake.web.account.AccountRoutes;
 import datapunk.lake.web.account.DeletionVerticle;
 import datapunk.lake.web.account.LocalMembers;
@@ -16,6 +17,8 @@ import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.ListeningRoute;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.api.RemovalRoutes;
+import datapunk.lake.web.ask.AskRoute;
+import datapunk.lake.web.ask.LlmRoutes;
 import datapunk.lake.web.audit.AuditHandler;
 import datapunk.lake.web.audit.AuditRoute;
 import datapunk.lake.web.auth.Authenticator;
@@ -117,6 +120,7 @@ final class WebRoutes {
     private final TileServerRoutes tileServer;
     private final PlaceNameRoutes placeNames;
     private final McpEndpoint mcp;
+    private final AskService ask;
     private final DeletionVerticle deletions;
     private final KnownShards shards;
     private final HomeShards homes;
@@ -150,6 +154,7 @@ final class WebRoutes {
         this.oidc = new OidcRoutes(
                 vertx, bus, config.oidc(), shards, connections.edge().limits());
         this.mcp = new McpEndpoint(bus, config.version());
+        this.ask = new AskService(bus, mcp, AskRoute.TIME_LIMIT);
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
     }
@@ -302,6 +307,8 @@ final class WebRoutes {
         new AnswerRoutes(bus).add(router);
         new BrowseRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);
+        new AskRoute(bus, ask).add(router);
+        new LlmRoutes(bus, ask).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);

@@ -1948,6 +1948,153 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/SearchModels'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/ask:
+    get:
+      tags: [search]
+      operationId: askStatus
+      x-access: member
+      summary: Get the lake's language model, and the kinds of data that you let it read.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [search]
+      operationId: ask
+      x-access: member
+      summary: Ask the language model a question, which it answers with the read-only tools.
+      description: |
+        With `Accept: text/event-stream`, each step is sent as it happens, and the last event is `reply` or `error`.
+        Closing the connection cancels the question. Nothing of it is stored. Fails with `llm-not-set`,
+        `llm-not-allowed`, `llm-key-missing` or `ask-busy` before anything is sent. The model's server can cause
+        `address-forbidden`, `llm-unreachable`, `llm-key-refused`, `llm-unknown`, `llm-tools-unsupported`,
+        `llm-rate-limited`, `llm-context-full`, `llm-timeout` and `llm-failed`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [question]
+              additionalProperties: false
+              properties:
+                question: {type: string, minLength: 1, maxLength: 1000}
+                zone: {type: string, default: UTC, description: The time zone of today and of days without a known location.}
+                history:
+                  type: array
+                  maxItems: 10
+                  description: The earlier turns of the conversation, oldest first. Old turns are left out if they do not fit.
+                  items:
+                    type: object
+                    required: [question, reply]
+                    additionalProperties: false
+                    properties:
+                      question: {type: string, minLength: 1, maxLength: 1000}
+                      reply: {type: string, minLength: 1, maxLength: 8000}
+            example: {question: 'Which hotel did I book in Tokyo?', zone: Europe/Berlin}
+      responses:
+        '200':
+          description: The reply, or a stream with one event per `data` field.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskReply'}
+            text/event-stream:
+              schema: {$ref: '#/components/schemas/AskEvent'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/ask/consent:
+    put:
+      tags: [search]
+      operationId: allowLanguageModel
+      x-access: member
+      summary: Choose the kinds of data that the language model may read.
+      description: The consent applies only to this address and model. Fails with `llm-not-set`, or with `llm-changed` if they are not the lake's.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url, model, kinds]
+              additionalProperties: false
+              properties:
+                url: {type: string, description: From the status.}
+                model: {type: string, description: From the status.}
+                kinds: {type: array, minItems: 1, items: {$ref: '#/components/schemas/DataKind'}}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [search]
+      operationId: denyLanguageModel
+      x-access: member
+      summary: Withdraw your consent. A running question sends nothing more.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/ask/model:
+    put:
+      tags: [search]
+      operationId: setLanguageModel
+      x-access: owner
+      summary: Name the OpenAI-compatible server and model of this lake.
+      description: Administrator only. The server is not contacted. With another address or model, every account must consent again. Fails with `llm-invalid`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LanguageModelSettings'}
+            example: {url: 'http://localhost:11434/v1', model: 'qwen3:8b'}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [search]
+      operationId: removeLanguageModel
+      x-access: owner
+      summary: Forget the model, its key and all consents.
+      description: Administrator only.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AskStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/ask/model/test:
+    post:
+      tags: [search]
+      operationId: testLanguageModel
+      x-access: owner
+      summary: Check that a model can call a tool and read a long result.
+      description: Administrator only. It sends no data of the lake and saves nothing. A slow model may take minutes. Fails with `llm-invalid`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LanguageModelSettings'}
+            example: {url: 'http://localhost:11434/v1', model: 'qwen3:8b'}
+      responses:
+        '200':
+          description: The outcome, also if the test has failed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LanguageModelTest'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/search/model:
     put:
       tags: [search]
@@ -9365,7 +9512,7 @@ components:
       required: [identities]
       properties:
         identities: {type: array, items: {$ref: '#/components/schemas/OidcIdentity'}}
-    AuditCategory: {type: string, enum: [sign-ins, failures, access, exports, deletions, administration]}
+    AuditCategory: {type: string, enum: [sign-ins, failures, access, exports, deletions, administration, llm]}
     AuditEntry:
       type: object
       required: [id, time, action, category, actor, address, browser, subject, member, count]
@@ -9539,6 +9686,126 @@ components:
           type: array
           description: For `compare`, the fields in which each side differs from this question. As a parameter, it is JSON.
           items: {type: object, additionalProperties: true}
+    LanguageModelSettings:
+      type: object
+      required: [url, model]
+      additionalProperties: false
+      properties:
+        url: {type: string, maxLength: 500, description: 'The address before `/chat/completions`. A public host needs `https`.'}
+        model: {type: string, minLength: 1, maxLength: 200}
+        key: {type: string, maxLength: 2000, description: 'If it is left out, the saved key is used while the address is the same. An empty string means no key.'}
+        contextTokens: {type: integer, minimum: 8192, maximum: 1000000, default: 8192, description: The size of the model's context. A larger one allows longer results.}
+    LanguageModel:
+      type: object
+      required: [url, model, location, contextTokens, key]
+      properties:
+        url: {type: string}
+        model: {type: string}
+        location:
+          type: string
+          enum: [machine, network, internet]
+          description: Where the address is, which the lake enforces. It is the lake's own machine, a private network, or anywhere. The server may pass requests on.
+        contextTokens: {type: integer}
+        key: {type: string, enum: [none, saved, missing], description: 'It is `missing` if it cannot be decrypted, as after a restore on another machine.'}
+    AskStatus:
+      type: object
+      required: [model, kinds, consentExpired]
+      properties:
+        model:
+          description: Null until the administrator names one.
+          oneOf: [{$ref: '#/components/schemas/LanguageModel'}, {type: 'null'}]
+        kinds: {type: array, items: {$ref: '#/components/schemas/DataKind'}, description: What this model may read. It is empty without your consent.}
+        consentExpired: {type: boolean, description: Whether you had consented to another address or model.}
+    LanguageModelTest:
+      type: object
+      required: [passed, millis]
+      properties:
+        passed: {type: boolean}
+        millis: {type: integer}
+        code: {type: string, description: 'If it has failed: a code of `POST /api/ask`, `llm-tool-not-called` or `llm-result-not-used`.'}
+        advice: {type: string, description: 'What went wrong, and what to do.'}
+    AskStep:
+      type: object
+      description: One tool call of the model. For `answer_question`, it has the lake's own `answer` or `unanswered`.
+      required: [number, tool, arguments, state]
+      properties:
+        number: {type: integer, description: From 1.}
+        tool: {type: string, description: 'The name of an MCP tool, or `unknown`.'}
+        arguments: {type: object, additionalProperties: true}
+        state: {type: string, enum: [running, done, failed]}
+        error: {type: string, description: What the model was told about a failed call.}
+        shortened: {type: boolean, description: True if the model got only the start of the result.}
+        answer: {$ref: '#/components/schemas/HistoryAnswer'}
+        unanswered: {$ref: '#/components/schemas/Unanswered'}
+    AskPart:
+      type: object
+      description: A piece of the model's prose, as plain text that may have line breaks.
+      required: [text]
+      properties:
+        text: {type: string}
+        source: {type: integer, description: 'The number of the source that it cites. The text is then like `[1]`.'}
+        mark:
+          type: string
+          enum: [number, date, citation, link]
+          description: No tool returned this number, date or citation, or the text stands for a link that was removed.
+    AskSource:
+      type: object
+      required: [number, type, id, title]
+      properties:
+        number: {type: integer, description: From 1.}
+        type: {type: string, enum: [record, place, person, trip], description: 'A record has the ID of `/api/search/record`, and a trip has its first day as ID.'}
+        id: {type: string}
+        kind: {type: string, description: 'The kind of a record, if the tool has named it.'}
+        title: {type: string, description: It may be empty.}
+        date: {type: string, format: date}
+    AskReply:
+      type: object
+      required: [model, text, parts, sources, declined, steps, usage]
+      properties:
+        model: {type: string}
+        text: {type: string, description: The texts of all parts.}
+        parts: {type: array, items: {$ref: '#/components/schemas/AskPart'}}
+        sources: {type: array, items: {$ref: '#/components/schemas/AskSource'}, description: The records that are cited.}
+        declined: {type: boolean, description: Whether the model says that the data has no answer. The text may then be empty.}
+        limit: {type: string, enum: [calls, tokens, length], description: 'The limit that ended the search early, or cut off the text.'}
+        steps: {type: array, items: {$ref: '#/components/schemas/AskStep'}}
+        usage:
+          type: object
+          description: The tokens are the server's counts, or estimates if it sends none.
+          required: [requests, inputTokens, outputTokens]
+          properties:
+            requests: {type: integer}
+            inputTokens: {type: integer}
+            outputTokens: {type: integer}
+    AskEvent:
+      description: A `step` is sent when it begins and when it ends. Each `draft` replaces the one before, and a `step` discards it.
+      oneOf:
+        - type: object
+          required: [type, step]
+          properties:
+            type: {const: step}
+            step: {$ref: '#/components/schemas/AskStep'}
+        - type: object
+          required: [type, parts]
+          properties:
+            type: {const: draft}
+            parts: {type: array, items: {$ref: '#/components/schemas/AskPart'}}
+        - type: object
+          required: [type, seconds]
+          properties:
+            type: {const: waiting}
+            seconds: {type: integer, description: 'The server is busy, and is asked again after this time.'}
+        - type: object
+          required: [type, reply]
+          properties:
+            type: {const: reply}
+            reply: {$ref: '#/components/schemas/AskReply'}
+        - type: object
+          required: [type, code, detail]
+          properties:
+            type: {const: error}
+            code: {type: string}
+            detail: {type: string}
     AnswerOutcome:
       type: object
       description: It has exactly one of its fields.

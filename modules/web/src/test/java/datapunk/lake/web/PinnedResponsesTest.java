@@ -9,6 +9,7 @@ import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cluster.ClusterApi;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.bus.connections.LlmApi;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.FolderApi;
@@ -83,6 +84,7 @@ class PinnedResponsesTest {
             IngestApi.class,
             JournalApi.class,
             KeyApi.class,
+            LlmApi.class,
             MediaApi.class,
             MonitorApi.class,
             PeopleApi.class,

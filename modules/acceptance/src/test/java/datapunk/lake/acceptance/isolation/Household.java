@@ -9,6 +9,7 @@ import datapunk.lake.acceptance.support.PendingWork;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.FreePorts;
+import datapunk.lake.testkit.ScriptedModel;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class Household implements AutoCloseable {
     final Path data;
     final Optional<String> redisUrl = findRedis();
     private final HttpServer receiver;
+    private final ScriptedModel model = new ScriptedModel();
     private final LakeUnderTest lake;
 
     Household(Path folder) throws IOException, SQLException {
@@ -78,6 +80,10 @@ final class Household implements AutoCloseable {
         anna = member(2, ANNA);
         ben = member(3, BEN);
         Belongings.addCredentials(administrator);
+        model.answerWith(request -> request.contains("tool_call_id")
+                ? ScriptedModel.text("See [r1].")
+                : ScriptedModel.toolCall("search", "{\"query\":\"ramen\",\"kinds\":[\"mail\"]}"));
+        administrator.own("PUT /api/ask/model", "{'url':'{modelUrl}','model':'m'}");
         for (Account member : members()) {
             new Belongings(member, lake.database())
                     .add(folder, Files.readString(data.resolve("place")).strip());
@@ -119,6 +125,7 @@ final class Household implements AutoCloseable {
     private Account account(int number, String token, String values) {
         var account = new Account(number, http, lake.url(), token);
         account.put("receiver", "http://127.0.0.1:" + receiver.getAddress().getPort());
+        account.put("modelUrl", model.url());
         for (String pair : values.split(" ", -1)) {
             account.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
         }
@@ -189,5 +196,6 @@ final class Household implements AutoCloseable {
         storage.close();
         lake.close();
         receiver.stop(0);
+        model.close();
     }
 }

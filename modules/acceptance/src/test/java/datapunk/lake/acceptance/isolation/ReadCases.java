@@ -183,6 +183,7 @@ final class ReadCases {
         all.add(new Read(
                 Request.of("POST /api/shared/unlock", "{'password':''}").using("shareToken"), "{grant}"));
         all.add(new Read(Request.of("GET /api/shared/photos/{photo}").using("photoToken"), "image/jpeg"));
+        all.add(new Read(Request.of("POST /api/ask", "{'question':'Who likes ramen?'}"), "{word}"));
         impersonal().forEach(all::add);
         return all;
     }
@@ -213,6 +214,7 @@ final class ReadCases {
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
+                impersonal("GET /api/ask", 200, "It has the lake's model and a list of kinds; see AskIT."),
                 impersonal("GET /api/street-labels", 200, "It has only counts."),
                 impersonal("GET /api/documents/status", 200, "No work is left, and no member has a scan."),
                 impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),

@@ -112,6 +112,8 @@ final class WriteCases {
         add(BY_ID, "DELETE /api/keys/{key}", "", "api_key");
         add(OWN, "PUT /api/search/settings", "{'meaning':false}", "embedding_state");
         add(OWN, "PUT /api/street-labels", "{'tileServer':''}", "tile_consent");
+        add(OWN, "DELETE /api/ask/consent", "", "llm_consent");
+        add(OWN, "PUT /api/ask/consent", "{'url':'{modelUrl}','model':'m','kinds':['mail']}", "llm_consent");
         add(OWN, "PUT /api/documents/ocr", "{'enabled':false}", "ocr_setting");
         add(BY_ID, "POST /api/documents/{document}/ocr", "", "document_text");
         // Members may not post to this machine, and a test must not name another one.

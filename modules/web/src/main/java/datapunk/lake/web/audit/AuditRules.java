@@ -46,6 +46,10 @@ final class AuditRules {
                     .when(isEmpty("tileServer").negate())
                     .withSubject(field("tileServer")),
             on("PUT /api/street-labels", AuditAction.STREET_LOOKUPS_STOPPED).when(isEmpty("tileServer")),
+            on("PUT /api/ask/consent", AuditAction.LLM_ALLOWED).withSubject(AuditRules::readHost),
+            on("DELETE /api/ask/consent", AuditAction.LLM_DENIED),
+            on("PUT /api/ask/model", AuditAction.LLM_SET).withSubject(AuditRules::readHost),
+            on("DELETE /api/ask/model", AuditAction.LLM_REMOVED),
             on("POST /api/privacy-zones", AuditAction.PRIVACY_ZONE_ADDED),
             on("PATCH /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_CHANGED),
             on("DELETE /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_DELETED),

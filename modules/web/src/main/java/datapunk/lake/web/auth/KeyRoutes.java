@@ -63,7 +63,7 @@ public final class KeyRoutes {
         var request = new KeyApi.CreateKey(
                 Caller.of(ctx).owner(),
                 name(body),
-                kinds(body),
+                readKinds(body, "A key"),
                 Token.of(secret).hex(),
                 readExpiry(body));
         bus.ask(KeyApi.CREATE, request)
@@ -89,8 +89,9 @@ public final class KeyRoutes {
                 .orElseThrow(() -> malformed(usage));
     }
 
-    private static List<KindGroup> kinds(BodyFields body) {
-        String usage = "A key needs a list of the kinds of data that it may read. Choose from: " + KINDS + ".";
+    /** Reads the field {@code kinds}. The reader, such as "A key", begins the sentence that explains a mistake. */
+    public static List<KindGroup> readKinds(BodyFields body, String reader) {
+        String usage = reader + " needs a list of the kinds of data that it may read. Choose from: " + KINDS + ".";
         JsonArray codes = body.explain(usage).require("kinds", JsonArray.class, list -> !list.isEmpty());
         return codes.stream()
                 .map(String::valueOf)

@@ -1,7 +1,7 @@
 package datapunk.lake.web.events;
 
+import datapunk.lake.web.response.Responses;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
@@ -23,14 +23,9 @@ sealed interface Outlet {
 
     /** Server-Sent Events (HTML Standard, section 9.2). */
     record EventStream(HttpServerResponse stream) implements Outlet {
-        /** Sends the head, which asks whoever stands in between to hold nothing back. */
+        /** Sends the head. */
         static EventStream open(HttpServerResponse response) {
-            response.setChunked(true)
-                    .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
-                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store, no-transform")
-                    .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY)
-                    .putHeader("X-Accel-Buffering", "no")
-                    .write("retry: 2000\n\n");
+            Responses.startEvents(response).write("retry: 2000\n\n");
             return new EventStream(response);
         }
 

@@ -34,6 +34,7 @@ class AuditRulesTest {
             DELETE /api/shares/{id}
             POST /api/accounts
             POST /api/corrections
+            POST /api/ask
             """;
 
     private static final String NOT_RECORDED = """
@@ -47,6 +48,7 @@ class AuditRulesTest {
             POST /api/live/mappings/preview
             POST /api/webhooks/{id}/test
             POST /api/connections/test
+            POST /api/ask/model/test
             POST /api/alerts/check
             POST /api/alerts/receivers/{name}/test
             # These only prepare what is recorded later, or continue the same session.

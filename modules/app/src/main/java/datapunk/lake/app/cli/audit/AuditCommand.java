@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Prints the audit log of an account. */
 @Command(name = "audit", description = "Show the audit log of sign-ins, keys, exports, deletions and administration.")
 public final class AuditCommand implements Callable<Integer> {
-    private static final String CATEGORIES = "sign-ins, failures, access, exports, deletions or administration";
+    private static final String CATEGORIES = "sign-ins, failures, access, exports, deletions, administration or llm";
     private static final int MAX_LIMIT = 1000;
 
     @Mixin

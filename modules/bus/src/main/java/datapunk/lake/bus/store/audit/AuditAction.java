@@ -28,6 +28,8 @@ public enum AuditAction implements AuditCode {
     FAMILY_LEFT(Category.ACCESS),
     STREET_LOOKUPS_ALLOWED(Category.ACCESS),
     STREET_LOOKUPS_STOPPED(Category.ACCESS),
+    LLM_ALLOWED(Category.ACCESS),
+    LLM_DENIED(Category.ACCESS),
     SHARE_CREATED(Category.ACCESS),
     SHARE_REVOKED(Category.ACCESS),
     PRIVACY_ZONE_ADDED(Category.ACCESS),
@@ -79,7 +81,10 @@ public enum AuditAction implements AuditCode {
     IMMICH_SEARCH_ENABLED(Category.ADMINISTRATION),
     IMMICH_SEARCH_DISABLED(Category.ADMINISTRATION),
     FOLDER_WATCHED(Category.ADMINISTRATION),
-    FOLDER_UNWATCHED(Category.ADMINISTRATION);
+    FOLDER_UNWATCHED(Category.ADMINISTRATION),
+    LLM_SET(Category.ADMINISTRATION),
+    LLM_REMOVED(Category.ADMINISTRATION),
+    LLM_TOOL_CALLED(Category.LLM);
 
     /** The groups by which the log is filtered. */
     public enum Category implements AuditCode {
@@ -88,7 +93,8 @@ public enum AuditAction implements AuditCode {
         ACCESS,
         EXPORTS,
         DELETIONS,
-        ADMINISTRATION
+        ADMINISTRATION,
+        LLM
     }
 
     private final Category category;
