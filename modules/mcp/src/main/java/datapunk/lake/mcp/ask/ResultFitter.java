@@ -16,7 +16,7 @@ import java.util.Optional;
 final class ResultFitter {
     static final String SHORTENED = "shortened";
 
-    private static final int SHORT_TEXT = 120;
+    private static final int SHORT_TEXT = 60;
 
     /** The tokens of the two fields that are added. */
     private static final int RESERVE = 20;

@@ -24,7 +24,7 @@ record DateMention(int start, int end, List<List<String>> readings) {
     private static final String MONTH = "(?<month>" + String.join("|", MONTHS.keySet()) + ")\\b\\.?";
     private static final String ORDINAL = "(?:st|nd|rd|th)?";
     private static final String TO = "(?:\\s?[-–]\\s?|\\s(?:to|and|bis|bis zum|und)\\s)";
-    private static final String YEAR = "(?:,?\\s(?<year>\\d{4}))?";
+    private static final String YEAR = "(?:,?\\s(?<year>\\d{4})(?!-\\d\\d-))?";
     private static final String CLOCK = "(?<hour>[01]?\\d|2[0-4])";
     private static final String HALF = "(?<half>[ap])\\.?m\\b";
 
@@ -35,7 +35,7 @@ record DateMention(int start, int end, List<List<String>> readings) {
                     "(?<day>\\d\\d?)(?<slash>/)(?<month>\\d\\d?)/(?<year>\\d{4}|\\d\\d)",
                     "(?:(?<other>\\d\\d?)" + ORDINAL + "\\.?" + TO + ")?(?<day>\\d\\d?)" + ORDINAL + "\\.?\\s(?:of\\s)?"
                             + MONTH + YEAR,
-                    MONTH + "\\s(?<year>\\d{4})",
+                    MONTH + "\\s(?<year>\\d{4})(?!-\\d\\d-)",
                     MONTH + "\\s(?<day>\\d\\d?)" + ORDINAL + "(?:" + TO + "(?<other>\\d\\d?)" + ORDINAL + ")?" + YEAR,
                     CLOCK + ":(?<minute>[0-5]\\d)(?::\\d\\d)?(?:\\s?" + HALF + ")?",
                     CLOCK + "(?:\\.(?<minute>[0-5]\\d))?\\s?(?:" + HALF + "|Uhr\\b)")
