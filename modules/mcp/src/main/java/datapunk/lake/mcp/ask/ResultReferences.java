@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * coordinates or other fields that it has no use for.
  */
 final class ResultReferences {
-    private static final Set<String> UNUSED = Set.of("lat", "lon", "matched_by", "next_cursor", "search_arguments");
+    private static final Set<String> UNUSED =
+            Set.of("lat", "lon", "matched_by", "next_cursor", "session", "search_arguments");
 
     /** The IDs in these lists open nothing. */
     private static final Set<String> WITHOUT_IDS = Set.of("contacts", "aliases", "suggestions");
@@ -132,7 +133,9 @@ final class ResultReferences {
             return type.isEmpty() ? Optional.empty() : Optional.of(describe(type, id, object));
         }
         String other = name.substring(0, name.length() - "_id".length());
-        String title = object.containsKey("id") ? findText(object, other) : findText(object, other, "name");
+        boolean isAboutIt =
+                !object.containsKey("id") || findText(object, "kind").equals(other);
+        String title = isAboutIt ? findText(object, other, "name", "title") : findText(object, other);
         return Optional.of(new Source(other, id, "", title, ""));
     }
 

@@ -7,6 +7,7 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -27,48 +28,55 @@ public final class ReturnedFacts {
             Pattern.compile("\\d{1,3}(?:[.,'’\\u00a0\\u202f]\\d{3})++(?:[.,]\\d+)?(?!\\d)|\\d+(?:[.,]\\d+)?");
 
     private static final Pattern REFERENCE = Pattern.compile("r\\d+");
+    private static final Set<String> VALUES = Set.of("value", "total", "average", "min", "max");
     private static final BigDecimal HALF = new BigDecimal("0.5");
 
     private static final Map<String, List<Double>> DIVISORS = Map.of(
             "m", List.of(1_000.0, 1_609.344, 0.3048),
             "s", List.of(60.0, 3_600.0, 86_400.0),
-            "g", List.of(1_000.0, 453.59237));
+            "kg", List.of(0.45359237));
 
     private final NavigableSet<BigDecimal> numbers = new TreeSet<>();
     private final Set<String> moments = new HashSet<>();
 
     /** Adds all that a result has. */
     public void add(JsonObject result) {
-        add("", result, "");
+        add(result, "", "");
     }
 
-    private void add(String field, @Nullable Object value, String unit) {
+    /** The unit of a result applies to its values. Any other field has the unit in its name, or in its parent's. */
+    private void add(@Nullable Object value, String unit, String unitOfResult) {
         switch (value) {
             case JsonObject object -> {
-                String own = object.getValue("unit") instanceof String named ? named : unit;
-                object.forEach(entry -> {
-                    addText(entry.getKey()); // Counts by year have the year as their name.
-                    add(entry.getKey(), entry.getValue(), own);
-                });
+                String ofResult = object.getValue("unit") instanceof String named ? named : unitOfResult;
+                for (String field : object.fieldNames()) {
+                    addText(field); // Counts by year have the year as their name.
+                    add(object.getValue(field), VALUES.contains(field) ? ofResult : findUnit(field, unit), ofResult);
+                }
             }
-            case JsonArray array -> array.forEach(element -> add(field, element, unit));
-            case Number number -> addAmount(field, new BigDecimal(number.toString()).abs(), unit);
+            case JsonArray array -> array.forEach(element -> add(element, unit, unitOfResult));
+            case Number number -> addAmount(new BigDecimal(number.toString()).abs(), unit);
             case String text -> addText(REFERENCE.matcher(text).matches() ? "" : text);
             case null, default -> {}
         }
     }
 
-    /** The unit of a result applies to its values. Other fields have it in their names, or in their parent's. */
-    private void addAmount(String field, BigDecimal amount, String unitOfResult) {
+    private static String findUnit(String field, String ofParent) {
+        String name = field.toLowerCase(Locale.ROOT);
+        if (name.endsWith("meters") || name.endsWith("_m")) {
+            return "m";
+        } else if (name.endsWith("seconds")) {
+            return "s";
+        }
+        return name.endsWith("minutes") ? "min" : ofParent;
+    }
+
+    private void addAmount(BigDecimal amount, String unit) {
         numbers.add(amount);
-        if (field.endsWith("minutes")) {
+        if (unit.equals("min")) {
             addConversions(amount.multiply(BigDecimal.valueOf(60)), "s");
-        } else if (field.endsWith("seconds") || field.endsWith("_s")) {
-            addConversions(amount, "s");
-        } else if (field.endsWith("_m")) {
-            addConversions(amount, "m");
-        } else if (Set.of("value", "total", "average", "min", "max").contains(field)) {
-            addConversions(amount, unitOfResult);
+        } else {
+            addConversions(amount, unit);
         }
     }
 

@@ -20,6 +20,7 @@ class CheckedProseTest {
     CheckedProseTest() {
         facts.add(new JsonObject("""
                 {"answer": {"value": 42195, "unit": "m", "date": "2019-04-22"},
+                 "distanceMeters": 36348.0, "distance_m": {"walk": 762387}, "minutes": {"walk": 9500},
                  "items": [{"id": "r5", "start": "2019-05-03 14:05", "end": "2019-05-07 09:00", "seconds": 27000,
                    "text": "Booking AB7731: 1,234.50 euros, due 19 June, from 6 pm."}]}"""));
     }
@@ -44,6 +45,7 @@ class CheckedProseTest {
     @ValueSource(
             strings = {
                 "42,195 m, 42.195 m, 42\u202f195 m, 42.2 km, 42,2 km, 42 km or 26.2 miles.",
+                "A ride of 36.3 km, and 762 km on foot in 158 hours.",
                 "7.5 hours, 7 h 30 min, 450 minutes or 7:30.",
                 "Booking AB7731 cost 1.234,50 € or 1234.5 euros in 2019.",
                 "On 22 April 2019, April 22nd, 2019, the 22nd of Apr, 22. April, 22.4.2019, 4/22/19 or 2019-04-22.",
