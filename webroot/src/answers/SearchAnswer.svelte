@@ -19,11 +19,13 @@
   interface Props {
     outcome: AnswerOutcome
     correctedQuestion?: string | undefined
+    /** Labels a card that is one of several on the page. */
+    caption?: string
     /** Called when an answer is shown, which may be later than the search or after a choice. */
-    onanswer: () => void
+    onanswer?: () => void
   }
   /** The answer to a search, or why it has none. Create it again for another search. */
-  let { outcome, correctedQuestion, onanswer }: Props = $props()
+  let { outcome, correctedQuestion, caption, onanswer }: Props = $props()
 
   let chosen = $state.raw<HistoryQuery | undefined>()
   const followUp = $derived(chosen ?? (outcome.unanswered?.reason === 'late' ? outcome.unanswered.interpretation : undefined))
@@ -31,10 +33,11 @@
   const { answer, unanswered } = $derived<AnswerOutcome>(followUp ? (loaded.value ?? {}) : outcome)
   const query = $derived((answer ?? unanswered)?.interpretation ?? followUp)
   const candidates = $derived(unanswered?.candidates ?? outcome.unanswered?.candidates ?? [])
-  $effect(() => void (answer && onanswer()))
+  $effect(() => void (answer && onanswer?.()))
 </script>
 
-<section class="card" aria-label={w.answers.title} data-testid="answer">
+<section class="card" class:captioned={caption} role={caption && 'group'} aria-label={caption ?? w.answers.title} data-testid="answer">
+  {#if caption}<p class="dim small">{caption}</p>{/if}
   {#if !loaded.error}
     <p class="lead" role="status" data-testid="answer-sentence">
       {#if answer}<Rich text={describeAnswer({ ...answer, interpretation: markVenue(answer.interpretation) })} mark={BOLD_MARK} />{:else}{w.answers.reasons[unanswered?.reason ?? 'late']}{/if}
@@ -74,6 +77,10 @@
     margin: var(--s8) 0 var(--s24);
     padding: var(--s16);
     overflow-wrap: anywhere;
+  }
+
+  .captioned {
+    margin-bottom: var(--s12);
   }
 
   .links {

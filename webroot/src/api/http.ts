@@ -100,7 +100,7 @@ export async function getJson<T>(path: string, signal?: AbortSignal): Promise<T>
   return translateTowns((await trackRead(answer.json())) as T)
 }
 
-const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
+export const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
 
 export const postJson = (path: string, body: unknown): Promise<Response> => send(path, jsonRequest('POST', body))
 

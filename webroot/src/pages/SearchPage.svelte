@@ -7,7 +7,10 @@
   import SearchAnswer from '../answers/SearchAnswer.svelte'
   import { immichStatus } from '../api/immich'
   import { searchRecord } from '../api/search'
+  import AskPanel from '../ask/AskPanel.svelte'
+  import { conversation } from '../ask/conversation.svelte'
   import TopPlays from '../listening/TopPlays.svelte'
+  import { looksLikeQuestion } from '../logic/ask'
   import { nameOf } from '../logic/entries'
   import { hereOn, monthYear, today } from '../words/format'
   import { scopeOfSearch } from '../logic/listening'
@@ -123,6 +126,8 @@
   /** The search whose answer came later than its results. */
   let answeredKey = $state('')
   const hasAnswer = $derived(!!question && (!!response?.answer || answeredKey === shownKey))
+  /** The records that can open over the page. */
+  const records = $derived([...hits, ...conversation.turns.flatMap(({ reply }) => reply?.sources ?? [])])
 
   const immich = new Polled(immichStatus)
   $effect(() => void (lake.isOwner && immich.load()))
@@ -180,6 +185,12 @@
   {/if}
   <Quotes {request} response={stale || hasAnswer ? undefined : response} bind:isLoading={isQuoting} bind:hasQuotes />
   {#if !hasQuotes || response?.not_understood?.suggestion}<NotUnderstood {text} response={stale || isQuoting ? undefined : response} />{/if}
+  <AskPanel
+    text={text.trim()}
+    isAnswered={hasAnswer && !stale}
+    isUnanswered={!!text.trim() && !!outcome?.text.trim() && !hasAnswer}
+    isQuestion={!!(question ?? response?.not_understood) || looksLikeQuestion(outcome?.text ?? '')}
+  />
   {#if hasAnswer}
     {@const Chevron = serverSearch.isUnfolded ? ChevronDown : ChevronRight}
     <button class="button fold" aria-expanded={serverSearch.isUnfolded} onclick={() => (serverSearch.isUnfolded = !serverSearch.isUnfolded)} data-testid="word-search">
@@ -212,7 +223,7 @@
 </div>
 {#if options.record}
   {#key options.record}
-    <RecordDialog id={options.record} date={hits.find((hit) => hit.id === options.record)?.date ?? undefined} onclose={() => router.update({ ...withOptions(router.route, { record: undefined }), quote: undefined })} />
+    <RecordDialog id={options.record} date={records.find(({ id }) => id === options.record)?.date ?? undefined} onclose={() => router.update({ ...withOptions(router.route, { record: undefined }), quote: undefined })} />
   {/key}
 {/if}
 

@@ -2,6 +2,7 @@
   import * as api from '../api/lake'
   import { type Carried, carried, corrections, type Device, devices, type MadeCorrection } from '../api/settings'
   import type { Browser } from '../api/types'
+  import ModelSettings from '../ask/ModelSettings.svelte'
   import Connections from '../connections/Connections.svelte'
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
@@ -116,6 +117,7 @@
         <Look />
         <Streets />
         <SearchIndex isTarget={router.route.id === 'search' && !!loaded} />
+        <ModelSettings isTarget={router.route.id === 'language-model' && !!loaded} />
         <TextRecognition isTarget={router.route.id === 'ocr' && !!loaded} />
       {:else if group === 'history'}
         <Homes />

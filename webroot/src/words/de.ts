@@ -21,6 +21,7 @@ import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
+import { ask } from './de-ask'
 import { quotes } from './de-quotes'
 import { vitals } from './de-vitals'
 import { accounts } from './de-accounts'
@@ -407,6 +408,7 @@ export const de: Words = {
   importFindings,
   immich,
   vitals,
+  ask,
   quotes,
   apiKeys,
   oidc,

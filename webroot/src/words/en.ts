@@ -21,6 +21,7 @@ import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
+import { ask } from './en-ask'
 import { quotes } from './en-quotes'
 import { vitals } from './en-vitals'
 import { accounts } from './en-accounts'
@@ -404,6 +405,7 @@ export const en = {
   importFindings,
   immich,
   vitals,
+  ask,
   quotes,
   apiKeys,
   oidc,
