@@ -80,6 +80,10 @@ public final class CommandRunner {
                 && !word.matches("--[a-z-]+")) {
             return "Unexpected argument. Name a server with --address, and enter secrets at the prompt.";
         }
+        if (error.getCommandLine().getCommandSpec().qualifiedName().equals("lake llm set")
+                && (word.equals("--key") || !word.matches("--[a-z-]+"))) {
+            return "Unexpected argument. To enter an API key, add --with-key and type it at the prompt.";
+        }
         if (!error.isUnknownOption() && error.getCommandLine().getSubcommands().isEmpty()) {
             return "Unexpected argument \"" + word + "\".";
         }

@@ -3,6 +3,8 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.accounts.AccountsCommand;
 import datapunk.lake.app.cli.accounts.PasswordCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
+import datapunk.lake.app.cli.ask.AskCommand;
+import datapunk.lake.app.cli.ask.LlmCommand;
 import datapunk.lake.app.cli.audit.AuditCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.connections.ConnectionsCommand;
@@ -68,6 +70,8 @@ import picocli.CommandLine.ScopeType;
             RemoveCommand.class,
             SearchCommand.class,
             ModelsCommand.class,
+            AskCommand.class,
+            LlmCommand.class,
             PeopleCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,

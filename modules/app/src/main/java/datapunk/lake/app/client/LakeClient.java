@@ -323,6 +323,13 @@ public final class LakeClient implements AutoCloseable {
         return exchange(request, BodyHandlers.ofInputStream(), InputStream::readAllBytes);
     }
 
+    /** Posts a request whose response is a stream of server-sent events. The caller closes it. */
+    InputStream openEvents(String path, JsonObject body) {
+        HttpRequest.Builder request = request("POST", path, body).setHeader("Accept", "text/event-stream");
+        return exchange(request, BodyHandlers.ofInputStream(), InputStream::readAllBytes)
+                .body();
+    }
+
     private interface ProblemReader<T> {
         byte[] read(T body) throws IOException;
     }

@@ -76,6 +76,11 @@ public final class SearchPrinter {
         }
     }
 
+    /** Prints only the {@code answer} or {@code unanswered} of an object. */
+    public void printAnswer(JsonObject outcome) {
+        AnswerText.format(outcome).forEach(out::say);
+    }
+
     /** Prints the photos that Immich has found, or why it was not asked. */
     public void printImmichResults(JsonObject found) {
         List<JsonObject> results = objects(found, "results");

@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.search;
 import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.KindArguments;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.SearchClient;
@@ -16,7 +17,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,8 +30,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]")
 public final class KeysCommand implements Callable<Integer> {
     private static final int MAX_DAYS = 3650;
-    private static final List<String> KINDS =
-            Stream.of(KindGroup.values()).map(KindGroup::code).toList();
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
@@ -81,18 +79,10 @@ public final class KeysCommand implements Callable<Integer> {
         }
         Optional<Instant> expires =
                 Optional.ofNullable(days).map(valid -> Instant.now().plus(Duration.ofDays(valid)));
-        for (String kind : kinds) {
-            if (!kind.equals("all") && !KINDS.contains(kind)) {
-                throw new UsageException(
-                        "Unknown kind of data \"" + kind + "\". Use all, or any of: " + String.join(", ", KINDS) + ".");
-            }
-        }
-        List<String> all = KINDS.stream()
-                .filter(kind -> !kind.equals(KindGroup.CALENDAR.code()))
-                .toList();
+        List<String> readable = KindArguments.expand(kinds);
         String url = options.requireProcess().address().resolve("/mcp").toString();
         try (var lake = options.requireRunning()) {
-            JsonObject key = new SearchClient(lake).createKey(name, kinds.contains("all") ? all : kinds, expires);
+            JsonObject key = new SearchClient(lake).createKey(name, readable, expires);
             key.put("url", url).put("config", clientConfiguration(url, key.getString("key")));
             return print(options, key, KeyText.created(key, ZoneId.systemDefault()));
         }
