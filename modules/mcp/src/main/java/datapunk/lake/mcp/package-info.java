@@ -1,4 +1,4 @@
-/** The Model Context Protocol server. */
+/** The Model Context Protocol server, whose tools also serve questions to a language model. */
 @NullMarked
 package datapunk.lake.mcp;
 
