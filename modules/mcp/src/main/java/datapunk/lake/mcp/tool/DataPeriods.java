@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ final class DataPeriods {
         return periods;
     }
 
-    private static void addEnds(JsonObject source, TreeSet<LocalDate> days) {
+    private static void addEnds(JsonObject source, Set<LocalDate> days) {
         for (String end : List.of("first", "last")) {
             if (source.getValue(end) instanceof String time) {
                 days.add(LocalDate.parse(time.replaceFirst("T.*", "")));
