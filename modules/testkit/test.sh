@@ -106,6 +106,23 @@ use_export_readers() { # for the test of exports with GDAL and DuckDB, which is 
   export LAKE_TEST_EXPORT_READERS="$home/target/export-readers"
 }
 
+use_llama_cpp() { # for the test of questions with a real language model, which is skipped without it
+  [ -z "${LAKE_TEST_LLAMA_CPP:-}" ] || return 0
+  have micromamba || { say "micromamba is missing, so the test with llama.cpp is skipped" && return 0; }
+  [ -x target/llama-cpp/bin/llama-server ] \
+    || micromamba create -q -y -p "$home/target/llama-cpp" -c conda-forge 'llama.cpp=*=cpu*' gguf >&2
+  [ -f target/llama-cpp/model.gguf ] || (
+    mkdir -p target/llama-cpp/download && cd target/llama-cpp
+    for file in config.json tokenizer.json tokenizer_config.json model.safetensors; do
+      curl -fsSL -o "download/$file" "${HF_ENDPOINT:-https://huggingface.co}/HuggingFaceTB/SmolLM2-135M-Instruct/resolve/main/$file"
+    done
+    bin/python "$home/modules/acceptance/src/test/resources/datapunk/lake/acceptance/ask/smollm_to_gguf.py" download download/f16.gguf
+    bin/llama-quantize download/f16.gguf download/q8.gguf Q8_0 >quantize.log 2>&1
+    mv download/q8.gguf model.gguf && rm -r download
+  )
+  export LAKE_TEST_LLAMA_CPP="$home/target/llama-cpp"
+}
+
 use_prometheus() { # for the tests of the dashboard and the rules; unpacked, because installing it starts a service
   [ -z "${LAKE_TEST_PROMETHEUS_BIN:-}" ] || return 0
   have apt-get || { say "apt-get is missing, so the tests with Prometheus are skipped" && return 0; }
@@ -293,6 +310,7 @@ use_build_tools
 clear_results
 [ -z "$all" ] || { use_newer_postgres; use_newer_pgbackrest; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
 if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; use_images; fi
+if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LlamaServer; }; then use_llama_cpp; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake
