@@ -19,7 +19,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -243,7 +242,6 @@ class AskPageIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("slow")
     void aMemberConsentsOnTheSearchPageInGermanAndWithdraws() {
         String token = new MemberLake(lake).join("ada").token();
         BrowserSession session = openSignedIn(Screen.PHONE, token, "de").go(SETTINGS);
