@@ -44,6 +44,7 @@ import picocli.CommandLine.Command;
             ClusterBench.class,
             SearchBench.class,
             PhotoSearchBench.class,
+            AskBench.class,
             WarmingBench.class,
             ObserveBench.class,
             StartBench.class,

@@ -296,8 +296,14 @@ public final class LakeProcess implements AutoCloseable {
      * @param headers names and values, alternating
      */
     public CompletableFuture<HttpResponse<byte[]>> ask(String method, String path, String body, String... headers) {
+        return ask(TIMEOUT, method, path, body, headers);
+    }
+
+    /** The same with another time limit. */
+    public CompletableFuture<HttpResponse<byte[]>> ask(
+            Duration timeout, String method, String path, String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create(url() + path))
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .header("Authorization", "Bearer " + key)
                 .header("Accept-Encoding", "identity")
                 .header("Content-Type", "application/json")

@@ -45,6 +45,11 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
         return awaitMeaning(POLL_MILLIS, status -> status.getLong("pending") == 0);
     }
 
+    /** Waits until no indexing is left, whether search by meaning is on or off. */
+    public void awaitEverything() throws IOException, InterruptedException {
+        await(POLL_MILLIS, status -> status.getLong("pending") == 0);
+    }
+
     /** Turns search by meaning on, and returns as soon as everything is embedded. */
     void embedAll() throws IOException, InterruptedException {
         setMeaning(true);
