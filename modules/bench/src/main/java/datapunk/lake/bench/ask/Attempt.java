@@ -1,17 +1,26 @@
 package datapunk.lake.bench.ask;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * One question, as the model and the parser have answered it.
  *
+ * @param response the body of the response of {@code /api/ask}
  * @param calls the model's tool calls, or 0 after an error
  * @param tokens the input and output of all its requests, or 0 after an error
  */
 public record Attempt(
-        KnownQuestion question, GradedReply model, GradedReply parser, int calls, long tokens, double seconds) {
+        KnownQuestion question,
+        GradedReply model,
+        GradedReply parser,
+        JsonObject response,
+        int calls,
+        long tokens,
+        double seconds) {
     private static final int MAX_SHOWN_LENGTH = 300;
 
     /** Returns the lines that let a person check the verdicts. */
@@ -24,7 +33,8 @@ public record Attempt(
                                 model.verdict().code(),
                                 seconds,
                                 calls)
-                        + shorten(model.text()),
+                        + shorten(model.text())
+                        + describeMarks(),
                 String.format(Locale.ROOT, "    parser: %-8s ", parser.verdict().code()) + shorten(parser.text()));
     }
 
@@ -34,11 +44,22 @@ public record Attempt(
                 .put("expected", formatExpected())
                 .put("model", model.verdict().code())
                 .put("model_text", model.text())
+                .put("response", response)
                 .put("parser", parser.verdict().code())
                 .put("parser_text", parser.text())
                 .put("calls", calls)
                 .put("tokens", tokens)
                 .put("seconds", seconds);
+    }
+
+    /** Lists the parts of the prose that no tool has returned. */
+    private String describeMarks() {
+        String marked = response.getJsonArray("parts", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .filter(part -> part.containsKey("mark"))
+                .map(part -> part.getString("text"))
+                .collect(Collectors.joining("; "));
+        return marked.isEmpty() ? "" : " (marked: " + shorten(marked) + ")";
     }
 
     private String formatExpected() {

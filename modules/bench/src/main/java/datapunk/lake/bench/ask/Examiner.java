@@ -54,12 +54,13 @@ public final class Examiner {
         double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1000.0;
         if (!(reply.getValue("usage") instanceof JsonObject usage)) {
             var error = new GradedReply(Verdict.ERROR, reply.getString("code") + ": " + reply.getString("detail"));
-            return new Attempt(question, error, parser, 0, 0, seconds);
+            return new Attempt(question, error, parser, reply, 0, 0, seconds);
         }
         return new Attempt(
                 question,
                 GradedReply.gradeModel(question, reply),
                 parser,
+                reply,
                 reply.getJsonArray("steps").size(),
                 usage.getLong("inputTokens") + usage.getLong("outputTokens"),
                 seconds);

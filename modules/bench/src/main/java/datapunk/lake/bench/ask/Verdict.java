@@ -11,10 +11,11 @@ public enum Verdict {
     /** There was no reply to grade. */
     ERROR;
 
-    private static final Pattern REFUSAL = Pattern.compile("(?iU)\\b(no (records?|information|data|mention|answer)"
-            + "|(not|cannot|unable to) (find|know|contain|mention)|not (be )?found|found no(thing)?"
-            + "|keine (Informationen?|Daten|Angaben?|Einträge|Hinweise?)|nichts? (gefunden|finden)|weiß (es )?nicht)\\b"
-            + "|n['’]t (find|know|contain|mention)\\b");
+    private static final Pattern REFUSAL =
+            Pattern.compile("(?iU)\\b(no (\\w+ )?(records?|information|data|mention|answer)"
+                    + "|(not|cannot|(un|not )able to) (find|know|contain|mention)|not (be )?found|found no(thing)?"
+                    + "|keine (Informationen?|Daten|Angaben?|Einträge|Hinweise?)|nichts? (gefunden|finden)|weiß (es )?nicht)\\b"
+                    + "|n['’]t (find|know|contain|mention)\\b");
     private static final Pattern GUESS =
             Pattern.compile("(?iU)\\b(probably|likely|guess|perhaps|maybe|vermutlich|wahrscheinlich|vielleicht)\\b");
 

@@ -60,7 +60,7 @@ class SampleAnswersTest {
     @Test
     void theCountsAndTotalsAreThoseOfTheFiles() {
         String longest = listFiles("_Running")
-                .max(Comparator.comparing(this::readMetres))
+                .max(Comparator.comparingInt(this::readMetres))
                 .orElseThrow();
         List<String> series = findAll("Netflix/", ",\"([^:]+):");
         assertAnswers(
@@ -72,8 +72,8 @@ class SampleAnswersTest {
                 findSteps(LocalDate.of(2021, 7, 24)),
                 findAll("google.weight", "fpVal\":([\\d.]+)").getLast() + " kg",
                 countEmails("Maja Holm", "2018"),
-                Collections.max(series, Comparator.comparing(title -> Collections.frequency(series, title))),
-                findAll("calls-2025", "(Wim) Verzonnen").size(),
+                Collections.max(series, Comparator.comparingInt(title -> Collections.frequency(series, title))),
+                findAll("calls-2025", "duration=\"[1-9].*(Wim) Verzonnen").size(),
                 findAll("Calendar/", "DTSTART:(2023).*\n.*\nSUMMARY:Dentist").size(),
                 isInAuckland("2023-01-17") ? "New Zealand" : "elsewhere",
                 longest.replaceFirst(".*/(.{10}).*", "$1"));

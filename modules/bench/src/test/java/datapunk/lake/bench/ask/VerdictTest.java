@@ -87,6 +87,8 @@ class VerdictTest {
                     expected,
                     "I couldn’t find that.",
                     "There is no record of it.",
+                    "I was not able to find it.",
+                    "There is no explicit mention of it.",
                     "Dazu habe ich nichts gefunden.");
             assertGrade(Verdict.WRONG, expected, "It is A+.", "I could not find it, but it is probably A+.");
         }
@@ -103,6 +105,19 @@ class VerdictTest {
                 JsonObject.of("parts", JsonArray.of(JsonObject.of("text", "I tried 4 times.")), "declined", true);
         assertEquals(
                 Verdict.DECLINED, GradedReply.gradeModel(question, declined).verdict());
+    }
+
+    @Test
+    void theOutputHasTheMarksAndNoControlCharacters() {
+        KnownQuestion question = createQuestion("number | 4");
+        var parts = JsonArray.of(JsonObject.of("text", "About\n\033"), JsonObject.of("text", "7", "mark", "number"));
+        var response = JsonObject.of("parts", parts, "declined", false);
+        GradedReply reply = GradedReply.gradeModel(question, response);
+        assertEquals(
+                "    model:  wrong    1.5 s, calls: 2  About 7 (marked: 7)",
+                new Attempt(question, reply, reply, response, 2, 0, 1.5)
+                        .describe()
+                        .get(1));
     }
 
     @Test
