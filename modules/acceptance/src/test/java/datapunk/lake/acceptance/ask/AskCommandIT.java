@@ -143,12 +143,14 @@ class AskCommandIT {
         model.call("search", "{\"query\":\"hotel\"}");
         model.call("answer_question", "{\"operation\":\"count\",\"subject\":\"contact\",\"channel\":\"email\"}");
         model.call("get_record", "{}");
-        model.say("It cost 120 euros [r1], or 987 with tax.\nSources:\n\033[2J\u009bSee https://evil.example/x");
+        model.say("It cost 120 euros [r1], or 987 with tax [r9].\nSources:\n\033[2J\u009bSee https://evil.example/x");
         CommandResult result = program.run("ask", "What", "did", "it", "cost?", "--zone", "Asia/Tokyo");
 
         assertPrints(0, "From the lake itself, in step 2:\nThe total is 1", result);
         assertPrints(
-                0, "small writes, and may be wrong:\n> It cost 120 euros [1], or 987[?] with tax.\n> Sources:", result);
+                0,
+                "small writes, and may be wrong:\n> It cost 120 euros [1], or 987[?] with tax [?].\n> Sources:",
+                result);
         assertPrints(0, "[?] No tool returned", result);
         assertPrints(0, "[!] The lake removed a link", result);
         assertPrints(0, "\nSources:\n[1] 2019-05-03 · ", result);

@@ -50,9 +50,7 @@ final class ReplyPrinter {
     }
 
     private void printProse(List<JsonObject> parts) {
-        String prose = parts.stream()
-                .map(part -> part.getString("text") + chooseMark(part))
-                .collect(Collectors.joining());
+        String prose = parts.stream().map(ReplyPrinter::formatPart).collect(Collectors.joining());
         prose.strip()
                 .lines()
                 .flatMap(line -> TextFormat.wrap(line, QUOTE, out.width()).stream())
@@ -64,6 +62,12 @@ final class ReplyPrinter {
         if (marks.contains(LINK_MARK)) {
             out.say(LINK_MARK + " The lake removed a link here.");
         }
+    }
+
+    /** The text of an unknown citation is already the mark. */
+    private static String formatPart(JsonObject part) {
+        String text = part.getString("text");
+        return text.equals(UNCHECKED_MARK) ? text : text + chooseMark(part);
     }
 
     private static String chooseMark(JsonObject part) {
