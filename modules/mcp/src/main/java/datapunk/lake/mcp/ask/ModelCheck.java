@@ -39,8 +39,8 @@ final class ModelCheck {
     /** Blocks, and throws a fault that says what to do if the model fails. */
     static void run(LlmServer server, RequestScope scope) {
         try (var client = new ChatClient(server, scope, new ChatClient.Listener() {})) {
-            var messages = new ArrayList<>(
-                    List.of(Completion.createMessage("user", "Call " + TOOL + ", and tell me the code word.")));
+            var messages = new ArrayList<>(List.of(Completion.createMessage(
+                    "user", "Call " + TOOL + ". Then reply with only the code word, and do not repeat the padding.")));
             Completion.ToolCall call = client.complete(messages, TOOLS, MAX_TOKENS).calls().stream()
                     .filter(made -> made.name().equals(TOOL) && made.arguments().isPresent())
                     .findFirst()

@@ -25,7 +25,8 @@ public record ShortTool(String name, JsonObject definition, boolean needsZone) {
     /** The first line describes a tool. Each other line names arguments, or describes one after a colon. */
     private static final Map<String, String> FORMS = Map.ofEntries(
             Map.entry("search", """
-                    Find emails, chats, notes, documents, appointments, photos and web history. Returns excerpts.
+                    Find emails, chats, notes, documents, appointments, photos and web history. Returns excerpts. \
+                    Its totals include loose matches, and town is where the user was.
                     query: A few keywords. It may be left out.
                     kinds person place from to sort"""),
             Map.entry("get_record", """
