@@ -32,6 +32,7 @@ final class Conversation implements ChatClient.Listener {
     private final StepRunner steps;
     private final AskListener listener;
     private final Runnable requireConsent;
+    private final TruncationCheck truncation = new TruncationCheck();
     private long nextDraft = System.nanoTime();
     private int requests;
     private int inputTokens;
@@ -58,6 +59,9 @@ final class Conversation implements ChatClient.Listener {
                 Optional<String> limit = findReachedLimit();
                 // Ollama ignores tool_choice, so the last request has no tools instead.
                 Completion response = complete(client, transcript, limit.isPresent() ? List.of() : tools);
+                if (limit.isEmpty() && truncation.isTruncated(transcript.listMessages(""), response.inputTokens())) {
+                    throw ChatFaults.CONTEXT_FULL.exception();
+                }
                 if (response.calls().isEmpty() || limit.isPresent()) {
                     return createReply(response, limit);
                 }
