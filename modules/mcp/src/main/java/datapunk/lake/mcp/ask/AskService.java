@@ -22,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Runs questions and tests of the language model, each on a virtual thread, and limits their number and time. Thread-safe. */
 public final class AskService {
@@ -55,8 +54,7 @@ public final class AskService {
         return start(request.owner(), parent, scope -> {
             LlmAccess access = authorise(request.owner());
             listener.onAccepted();
-            Set<KindGroup> allowed =
-                    KindGroup.kinds(access.kinds()).stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet());
+            Set<KindGroup> allowed = KindGroup.expand(access.kinds());
             var steps =
                     new StepRunner(new ToolRunner(endpoint, request.owner(), allowed, scope), request.zone(), listener);
             Runnable requireConsent = () -> {

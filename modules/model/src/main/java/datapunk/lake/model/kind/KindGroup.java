@@ -124,6 +124,11 @@ public enum KindGroup {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(ObservationKind.class)));
     }
 
+    /** These groups, with a combined one such as the calendar replaced by its parts. */
+    public static Set<KindGroup> expand(Collection<KindGroup> groups) {
+        return kinds(groups).stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet());
+    }
+
     /** The name used on the command line and in the API. */
     public String code() {
         return name().toLowerCase(Locale.ROOT);

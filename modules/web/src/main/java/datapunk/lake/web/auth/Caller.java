@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The account that sent a request.
@@ -44,7 +43,7 @@ public record Caller(Account account, boolean local, Optional<String> secretHash
     /** The data that the caller may read. A combined group such as the calendar is replaced by its parts. */
     public Set<KindGroup> allowed() {
         List<KindGroup> groups = key.map(ApiKey::kinds).orElse(List.of(KindGroup.values()));
-        return KindGroup.kinds(groups).stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet());
+        return KindGroup.expand(groups);
     }
 
     void attach(RoutingContext ctx) {
