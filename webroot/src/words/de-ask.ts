@@ -84,7 +84,7 @@ export const ask: typeof en = {
     change: 'Ändern',
     remove: 'Entfernen',
     removeTitle: 'Das Sprachmodell entfernen?',
-    removeText: 'Der Lake vergisst die Adresse, den Schlüssel und die Zustimmung aller Konten.',
+    removeText: 'Der Lake vergisst die Adresse und den Schlüssel. Dem nächsten Modell muss jedes Konto neu zustimmen.',
     about: 'Gib einen Server mit OpenAI-kompatibler API an, auf deinem eigenen Rechner oder bei einem Anbieter. Jedes Konto entscheidet dann, was das Modell lesen darf.',
     presets: 'Übliche Adressen',
     url: 'Adresse',

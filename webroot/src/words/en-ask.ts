@@ -84,7 +84,7 @@ export const ask = {
     change: 'Change',
     remove: 'Remove',
     removeTitle: 'Remove the language model?',
-    removeText: 'The lake forgets its address, its key and the consent of every account.',
+    removeText: 'The lake forgets its address and its key. Every account must consent again to the next model.',
     about: 'Name a server with an OpenAI-compatible API, on your own computer or at a provider. Each account then decides what the model may read.',
     presets: 'Usual addresses',
     url: 'Address',

@@ -2066,7 +2066,7 @@ paths:
       tags: [search]
       operationId: removeLanguageModel
       x-access: owner
-      summary: Forget the model, its key and all consents.
+      summary: Forget the model and its key, which ends all consents.
       description: Administrator only.
       responses:
         '200':

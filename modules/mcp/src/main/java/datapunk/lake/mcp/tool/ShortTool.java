@@ -55,7 +55,7 @@ public record ShortTool(String name, JsonObject definition, boolean needsZone) {
                     date offset"""),
             Map.entry("list_people", """
                     Find people by name.
-                    query sort"""),
+                    query sort offset"""),
             Map.entry("get_person", """
                     Show a person's addresses, and the first and last contact.
                     id"""),

@@ -108,7 +108,9 @@ public final class LlmCommand implements Callable<Integer> {
         return 1;
     }
 
-    @Command(name = "remove", description = "Forget the model, its key and all consents. Only the administrator may.")
+    @Command(
+            name = "remove",
+            description = "Forget the model and its key, and end all consents. Only the administrator may.")
     int remove(@Mixin GlobalOptions options) {
         JsonObject status = send(options, AskClient::removeModel);
         return print(options, status, List.of("Removed the language model, its key and all consents."));
