@@ -73,7 +73,7 @@ public record Content(
                 isAlone,
                 options,
                 archive,
-                new Workspace(workspace.temporary(), workspace.files(), export));
+                new Workspace(workspace.temporary(), workspace.files(), export, workspace.file()));
     }
 
     /** The name of its file, without folders. */

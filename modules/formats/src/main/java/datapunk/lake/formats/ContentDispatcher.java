@@ -5,6 +5,7 @@ import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.archive.ArchiveLimitException;
 import datapunk.lake.formats.archive.EntryVisitor;
 import datapunk.lake.formats.archive.Packing;
+import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.formats.archive.StreamUnpacker;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
@@ -34,9 +35,16 @@ final class ContentDispatcher {
     private final ContentVisitor visitor;
     private final UnpackGuard guard;
     private final TemporaryFolders temporary;
+    private final SteadyFile outer;
     private Optional<FormatReader> lastReader = Optional.empty();
 
-    ContentDispatcher(FormatReaders readers, ContentVisitor visitor, UnpackGuard guard, TemporaryFolders temporary) {
+    ContentDispatcher(
+            FormatReaders readers,
+            ContentVisitor visitor,
+            UnpackGuard guard,
+            TemporaryFolders temporary,
+            SteadyFile outer) {
+        this.outer = outer;
         this.temporary = temporary;
         this.readers = readers;
         this.visitor = visitor;
@@ -108,6 +116,8 @@ final class ContentDispatcher {
 
     private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
         String inside = inside(path);
+        // What gzip has compressed is on the outermost level too, but its size is unknown.
+        Optional<SteadyFile> file = level.depth() == 0 && size >= 0 ? Optional.of(outer) : Optional.empty();
         var content = new Content(
                 in,
                 size,
@@ -116,7 +126,7 @@ final class ContentDispatcher {
                 !level.isAmongOthers(),
                 ReadOptions.NONE,
                 archiveName(path),
-                new Workspace(temporary, level.siblingOpener(inside)));
+                new Workspace(temporary, level.siblingOpener(inside), ExportFiles.NONE, file));
         Optional<WholeFolder> folder = level.folder(reader, readers.version(reader), path, visitor);
         if (folder.isPresent()) {
             ReadOptions options = visitor.options(folder.get().info());

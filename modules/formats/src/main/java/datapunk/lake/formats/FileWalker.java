@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Reads a file of any kind: a plain file, or an archive with archives inside. The format of a content follows from its
- * bytes wherever they suffice. Only databases are unpacked to disk, and only workbooks are held in memory as a whole.
+ * bytes wherever they suffice. Only databases and Outlook files are unpacked to disk, and only workbooks are held in memory as a whole.
  */
 public final class FileWalker {
     private static final String NO_DIRECTORY =
@@ -101,7 +101,7 @@ public final class FileWalker {
             throws IOException {
         long size = file.size();
         var progress = new ProgressReporter(visitor, size);
-        var dispatcher = new ContentDispatcher(readers, visitor, new UnpackGuard(limits, size), temporary);
+        var dispatcher = new ContentDispatcher(readers, visitor, new UnpackGuard(limits, size), temporary, file);
         PeekableInputStream peeked =
                 PeekableInputStream.of(new CountingInputStream(file.stream(), progress::advanceTo));
         if (peeked.packing() == Packing.ZIP && !ZippedDocument.isReadWhole(name, size, peeked.head(), visitor)) {

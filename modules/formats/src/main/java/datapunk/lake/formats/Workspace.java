@@ -1,5 +1,6 @@
 package datapunk.lake.formats;
 
+import datapunk.lake.formats.archive.SteadyFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -9,10 +10,16 @@ import java.util.Optional;
  *
  * @param files opens the files in the same folder, or those handed in with it, by name
  * @param export all files of the same export
+ * @param file the content itself, unless it is packed; the reader does not close it
  */
-public record Workspace(TemporaryFolders temporary, FileOpener files, ExportFiles export) {
+public record Workspace(TemporaryFolders temporary, FileOpener files, ExportFiles export, Optional<SteadyFile> file) {
     /** That of a content without other files. */
     public static final Workspace ALONE = new Workspace(TemporaryFolders.SYSTEM, FileOpener.NONE);
+
+    /** A workspace of a content that can only be read as a stream. */
+    public Workspace(TemporaryFolders temporary, FileOpener files, ExportFiles export) {
+        this(temporary, files, export, Optional.empty());
+    }
 
     /** A workspace without the rest of the export. */
     public Workspace(TemporaryFolders temporary, FileOpener files) {

@@ -93,8 +93,9 @@ final class DocumentFiles implements Closeable {
     private List<MimePart> readAttachments(Location location) throws IOException {
         Sources.Range range = workspace.sources().inPlace(location).orElse(null);
         if (range == null) {
-            range = new Sources.Range(getFolder().resolve("email"), 0, location.length());
-            workspace.sources().copy(location, range.path());
+            Path copy = getFolder().resolve("email");
+            workspace.sources().copy(location, copy);
+            range = new Sources.Range(copy, 0, Files.size(copy));
         }
         boolean isQuoted = location.type().equals(Location.MAILBOX);
         range = isQuoted ? Sources.withoutSeparator(range) : range;

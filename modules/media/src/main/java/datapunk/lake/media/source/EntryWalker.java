@@ -1,6 +1,14 @@
 package datapunk.lake.media.source;
 
+import datapunk.lake.formats.ContainerReader;
+import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.PeekableInputStream;
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.SeekableContainerReader;
+import datapunk.lake.formats.TemporaryFolders;
+import datapunk.lake.formats.Workspace;
 import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.archive.ArchiveLimits;
 import datapunk.lake.formats.archive.EntryVisitor;
@@ -23,10 +31,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** Passes on every plain file and office file in a file, through nested archives, always in the same order. */
+/**
+ * Passes on every plain file and office file in a file, through nested archives and containers, always in the same order.
+ */
 public final class EntryWalker {
     /** Office files are numbered from here, because the stored numbers of plain files count their parts. */
     public static final long FIRST_OFFICE_FILE = 1L << 40;
+
+    /** The files in a container are numbered from here, because the stored numbers count it as one plain file. */
+    public static final long FIRST_CONTAINED_FILE = 1L << 50;
 
     private static final int SHORT_HEAD = 512;
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
@@ -39,9 +52,15 @@ public final class EntryWalker {
      * @param path inside the outer file; empty for that file itself
      * @param bytes its size, or -1 if unknown
      * @param zip its place, if it is directly in the outer zip
-     * @param nested whether it is in any other kind of archive, or compressed with gzip
+     * @param nested whether it is in any other kind of archive, or compressed with gzip, or in a container that cannot be read in place
+     * @param container the format of the container that it is directly in
      */
-    public record Entry(long number, String path, long bytes, Optional<ZipPart> zip, boolean nested) {}
+    public record Entry(
+            long number, String path, long bytes, Optional<ZipPart> zip, boolean nested, Optional<String> container) {
+        Entry(long number, String path, long bytes, Optional<ZipPart> zip, boolean nested) {
+            this(number, path, bytes, zip, nested, Optional.empty());
+        }
+    }
 
     /** Receives the files. */
     public interface Visitor {
@@ -52,19 +71,28 @@ public final class EntryWalker {
     private final UnpackGuard guard;
     private final Visitor visitor;
     private final Path folder;
+    private final SteadyFile outer;
+    private final String outerName;
     private long count;
+    private long containedFiles = FIRST_CONTAINED_FILE;
     private long zips = FIRST_OFFICE_FILE;
 
-    private EntryWalker(UnpackGuard guard, Path folder, Visitor visitor) {
+    private EntryWalker(SteadyFile outer, String outerName, Path folder, Visitor visitor) throws IOException {
+        this.outer = outer;
+        this.outerName = outerName;
         this.folder = folder;
-        this.guard = guard;
+        this.guard = new UnpackGuard(ArchiveLimits.DEFAULT, outer.size());
         this.visitor = visitor;
     }
 
-    /** Walks a file, with temporary files in {@code folder}. Damage is skipped, because the import has reported it. */
-    public static void walk(Path path, Path folder, Visitor visitor) throws IOException {
+    /**
+     * Walks a file, with temporary files in {@code folder}. Damage is skipped, because the import has reported it.
+     *
+     * @param name the name that the file was imported under
+     */
+    public static void walk(Path path, String name, Path folder, Visitor visitor) throws IOException {
         try (var file = SteadyFile.open(path)) {
-            var walker = new EntryWalker(new UnpackGuard(ArchiveLimits.DEFAULT, file.size()), folder, visitor);
+            var walker = new EntryWalker(file, name, folder, visitor);
             Optional<Zip> zip = directory(file);
             if (zip.isPresent()) {
                 var whole = PeekableInputStream.of(file.stream());
@@ -99,7 +127,8 @@ public final class EntryWalker {
             whole.unread(head);
             Packing packing = Packing.of(head, head.length);
             if (packing == Packing.NONE) {
-                visitor.visit(new Entry(count++, entry.path(), entry.bytes(), entry.zip(), entry.nested()), whole);
+                var plain = new Entry(count++, entry.path(), entry.bytes(), entry.zip(), entry.nested());
+                visitPlain(plain, new ContentHead(head), whole);
             } else if (packing == Packing.ZIP) {
                 visitZip(entry, PeekableInputStream.of(whole), depth);
             } else {
@@ -108,6 +137,52 @@ public final class EntryWalker {
         } catch (IOException _) {
             // The import report has the damage.
         }
+    }
+
+    /** A container is passed on whole and then in parts, because earlier versions stored it as a document. */
+    private void visitPlain(Entry entry, ContentHead start, InputStream content) throws IOException {
+        if (!Containers.mayBeContainer(start)) {
+            visitor.visit(entry, content);
+            return;
+        }
+        var in = PeekableInputStream.of(content);
+        String name = entry.path().isEmpty() ? outerName : entry.path();
+        ContainerReader reader = Containers.findReader(in.head().named(name)).orElse(null);
+        if (reader == null) {
+            visitor.visit(entry, in);
+        } else if (entry.path().isEmpty() && !entry.nested()) {
+            visitor.visit(entry, in);
+            extract(reader, entry, outer, reader instanceof SeekableContainerReader);
+        } else {
+            Path copy = folder.resolve("container");
+            boolean isIntact = spool(in, copy);
+            try (var file = SteadyFile.open(copy)) {
+                if (isIntact) {
+                    visitor.visit(entry, file.stream());
+                }
+                extract(reader, entry, file, false);
+            } finally {
+                Files.delete(copy);
+            }
+        }
+    }
+
+    private void extract(ContainerReader reader, Entry container, SteadyFile file, boolean isInPlace)
+            throws IOException {
+        var workspace =
+                new Workspace(TemporaryFolders.SYSTEM, Workspace.FileOpener.NONE, ExportFiles.NONE, Optional.of(file));
+        String path = container.path().isEmpty() ? outerName : container.path();
+        var content = new Content(file.stream(), file.size(), path, _ -> false, true, ReadOptions.NONE, "", workspace);
+        String prefix = container.path().isEmpty() ? "" : container.path() + "!/";
+        reader.extract(content, (name, bytes) -> {
+            var entry = new Entry(
+                    containedFiles++, prefix + name, -1, Optional.empty(), !isInPlace, Optional.of(reader.format()));
+            try {
+                visitor.visit(entry, bytes);
+            } catch (IOException _) {
+                // The next file may be intact.
+            }
+        });
     }
 
     /** An office file is passed on whole and then in parts, because earlier versions stored its pictures as photos. */

@@ -97,6 +97,13 @@ public final class Sources {
         return now.bytes() == source.bytes() && (!source.key().isEmpty() || now.modified() == source.modified());
     }
 
+    /** Whether a source is, or may soon be, only in a bucket. A container cannot be read in place there. */
+    public boolean isInBucket(Source source) {
+        return source.key().isEmpty()
+                ? BucketUrl.isUrl(source.path())
+                : stores.originals().shared().isPresent();
+    }
+
     /** A whole source as a local file, downloaded if necessary. */
     public LocalCopy fetch(Source source) throws IOException {
         Address address = address(source.path(), source.key());
@@ -116,7 +123,22 @@ public final class Sources {
         return changed.hasItem(location, now.get(), () -> open(location));
     }
 
+    private static boolean isInContainer(Location location) {
+        return location.entry() >= EntryWalker.FIRST_CONTAINED_FILE;
+    }
+
+    /** The container is downloaded only if the lake has moved it to a bucket since its scan. */
+    private InputStream openInContainer(Location location) throws IOException {
+        // An open file stays readable when its temporary name is deleted.
+        try (LocalCopy container = fetch(location.source())) {
+            return Containers.open(container.path(), location.source().name(), location.path());
+        }
+    }
+
     private InputStream open(Location location) throws IOException {
+        if (isInContainer(location)) {
+            return openInContainer(location);
+        }
         Address address = address(location.source().path(), location.source().key());
         Optional<ZipPart> zip = location.zip();
         InputStream in =
@@ -141,7 +163,9 @@ public final class Sources {
     public Optional<Range> inPlace(Location location) throws IOException {
         Address address = address(location.source().path(), location.source().key());
         Optional<Path> path = address.store().path(address.key());
-        if (path.isEmpty() || location.zip().filter(ZipPart::deflated).isPresent()) {
+        if (path.isEmpty()
+                || isInContainer(location)
+                || location.zip().filter(ZipPart::deflated).isPresent()) {
             return Optional.empty();
         }
         long offset = location.start();
@@ -180,7 +204,8 @@ public final class Sources {
                     || location.zip()
                             .map(zip -> zip.crc() == in.getChecksum().getValue())
                             .orElse(true);
-            if (copied != location.length() || !isIntact) {
+            // An email in Outlook changes its length when it is moved, because its folder is one of its headers.
+            if ((copied != location.length() && !isInContainer(location)) || !isIntact) {
                 throw MediaFaults.DAMAGED.exception();
             }
         } catch (ZipException | EOFException _) {

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -171,9 +172,11 @@ final class ImportScan {
         var any = new AtomicBoolean();
         try (LocalCopy copy = workspace.sources().fetch(source)) {
             for (String name : names) {
-                EntryWalker.walk(copy.path(), folder, (entry, content) -> {
+                EntryWalker.walk(copy.path(), source.name(), folder, (entry, content) -> {
                     String path = entry.path().isEmpty() ? name : name + "!/" + entry.path();
-                    finder.find(content, entry.bytes(), path, format -> options(lines, format, path), found -> {
+                    Function<String, Optional<ReadOptions>> options =
+                            format -> options(lines, entry.container().orElse(format), path);
+                    finder.find(content, entry.bytes(), path, options, found -> {
                         any.set(true);
                         add(source, entry, found);
                     });
@@ -215,6 +218,7 @@ final class ImportScan {
     private void add(Source source, EntryWalker.Entry entry, ItemFinder.Found found) {
         ItemRecord record = found.record();
         boolean packed = entry.nested()
+                || (entry.container().isPresent() && workspace.sources().isInBucket(source))
                 || (found.type().equals(Location.MAILBOX)
                         && entry.zip().filter(ZipPart::deflated).isPresent()
                         && entry.bytes() > MAX_DEFLATED_MAILBOX);

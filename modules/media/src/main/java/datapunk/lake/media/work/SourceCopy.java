@@ -59,7 +59,9 @@ final class SourceCopy {
     private final Source source;
     private final Mode mode;
     private final Remaining plainFiles = new Remaining(0, EntryWalker.FIRST_OFFICE_FILE);
-    private final Remaining officeFiles = new Remaining(EntryWalker.FIRST_OFFICE_FILE, Long.MAX_VALUE);
+    private final Remaining officeFiles =
+            new Remaining(EntryWalker.FIRST_OFFICE_FILE, EntryWalker.FIRST_CONTAINED_FILE);
+    private final Remaining containedFiles = new Remaining(EntryWalker.FIRST_CONTAINED_FILE, Long.MAX_VALUE);
     private final List<String> failed = new ArrayList<>();
     private final List<String> imperfect = new ArrayList<>();
     private final List<UUID> unerased = new ArrayList<>();
@@ -75,7 +77,7 @@ final class SourceCopy {
     }
 
     Result run() throws IOException {
-        if (plainFiles.peek() == null && officeFiles.peek() == null) {
+        if (plainFiles.peek() == null && officeFiles.peek() == null && containedFiles.peek() == null) {
             return new Result(List.of(), List.of(), false);
         }
         redacted = workspace.redactedInCopies(owner);
@@ -93,11 +95,13 @@ final class SourceCopy {
             } else {
                 EntryWalker.walk(
                         local.path(),
+                        source.name(),
                         scratch.path(),
                         (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
             }
             plainFiles.skipBefore(Long.MAX_VALUE);
             officeFiles.skipBefore(Long.MAX_VALUE);
+            containedFiles.skipBefore(Long.MAX_VALUE);
             writer.flush();
             if (!unerased.isEmpty()) {
                 workspace.catalogue().write("copy_unerased", owner.shard(), unerased.toArray(UUID[]::new));
@@ -158,7 +162,9 @@ final class SourceCopy {
 
     /** Only a failure to read is an {@link IOException}, which the walk takes for damage. */
     private void copyEntry(long entry, InputStream content, Path folder, CopyWriter writer) throws IOException {
-        Remaining remaining = entry < EntryWalker.FIRST_OFFICE_FILE ? plainFiles : officeFiles;
+        Remaining remaining = entry < EntryWalker.FIRST_OFFICE_FILE
+                ? plainFiles
+                : entry < EntryWalker.FIRST_CONTAINED_FILE ? officeFiles : containedFiles;
         remaining.skipBefore(entry);
         long position = 0;
         for (Location next = remaining.peek(); next != null && next.entry() == entry; next = remaining.peek()) {

@@ -6,6 +6,7 @@ select f.path, f.format, coalesce(r.options, '{}'),
                and o.shard_key = $1 and o.reading_id = f.reading_id and o.path <> f.path)
 from import_file f
 left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
-where f.shard_key = $1 and f.import_id = $2 and (f.format in ('photo', 'video', 'sound', 'mbox', 'eml', 'lake-originals')
+where f.shard_key = $1 and f.import_id = $2
+  and (f.format in ('photo', 'video', 'sound', 'mbox', 'eml', 'outlook-pst', 'outlook-msg', 'evernote', 'lake-originals')
        or f.format = 'document' and f.reading_id in (select document_readings($1, array[$2::uuid])))
   and (f.left_out = 0 or f.stored + f.duplicate + f.superseded > 0)

@@ -109,7 +109,8 @@ public final class Schema {
             "V094_former_conversations",
             "V095_health_means",
             "V096_photo_embeddings",
-            "V097_language_model");
+            "V097_language_model",
+            "V098_contained_files");
 
     private Schema() {}
 

@@ -11,7 +11,11 @@ import java.util.stream.Collectors;
 
 /** Says after an import how much space the copies of its packed media can take. */
 public final class CopyNotice {
-    private static final Set<String> MEDIA = Set.of("photo", "video", "sound", "mbox", "eml");
+    private static final Set<String> MEDIA =
+            Set.of("photo", "video", "sound", "mbox", "eml", "outlook-pst", "outlook-msg", "evernote");
+    /** What cannot be read in place even in a zip. */
+    private static final Set<String> MAILBOXES = Set.of("mbox", "outlook-pst", "outlook-msg");
+
     private static final long WORTH_MENTIONING = 10_000_000;
 
     private CopyNotice() {}
@@ -42,6 +46,8 @@ public final class CopyNotice {
     private static boolean isPacked(JsonObject line, Set<String> zips) {
         String path = line.getString("path");
         int archive = path.lastIndexOf("!/");
-        return archive >= 0 && (line.getString("format").equals("mbox") || !zips.contains(path.substring(0, archive)));
+        String format = line.getString("format");
+        return format.equals("evernote")
+                || (archive >= 0 && (MAILBOXES.contains(format) || !zips.contains(path.substring(0, archive))));
     }
 }
