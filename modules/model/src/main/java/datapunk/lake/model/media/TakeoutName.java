@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The name of a media file, split into the parts that Google Takeout adds: {@code IMG_1-edited(2).jpg}. The marks of
- * phones and downloaders are removed too, as in {@code IMG_E0001.JPG}, {@code A.MP.jpg} and {@code A_HEVC.MOV}.
+ * phones and downloaders are removed too, as in {@code IMG_E0001.JPG}, {@code A.MP.jpg}, {@code A_HEVC.MOV}
+ * and {@code A-adjusted.JPG}.
  *
  * @param stem the name without the other parts, cut as in the name of a sidecar
  * @param number such as {@code (2)}, which marks another photo with the same name; or empty
@@ -63,6 +64,16 @@ public record TakeoutName(String stem, String number, String extension, boolean 
     private static final Pattern LIVE = Pattern.compile("(?i)(?<=.)(?:" + LIVE_VIDEO + "|\\.(?:heic|heif|jpe?g))$");
     private static final Pattern MOTION = Pattern.compile("(?<=.)\\.M[PV](?=(?:~\\d)?$)");
     private static final Pattern APPLE = Pattern.compile("IMG_(E?)(\\d{4})");
+    /**
+     * If an iPhone has used a name twice, Apple's export appends a counter to the second file, and icloudpd its size.
+     * Other names are left alone, because {@code 20190602-104552.jpg} has the same shape.
+     */
+    private static final Pattern RENAMED = Pattern.compile(
+            "((?:IMG_E?\\d{4}|FullSizeRender|.+(?=_HEVC))(?:_HEVC)?(?:-[a-z]+)?)(-[1-9]\\d{0,10})(\\.\\w{3,4})");
+    /** The versions of a photo that icloudpd saves. The rarer words count only after a name from a camera. */
+    private static final Pattern VERSION = Pattern.compile(
+            "(?<=.)-(?:original|adjusted)$|(?<=\\d|FullSizeRender|_HEVC)-(?:medium|thumb|alternative)$");
+
     private static final Pattern NUMBER = Pattern.compile("\\(\\d{1,6}\\)$");
     private static final Pattern EXTENSION = Pattern.compile("(?<=.)\\.([^. ]{1,4})$");
     /** A word or two in any script, without capitals: Takeout's own creations end in {@code -EFFECTS} and the like. */
@@ -80,6 +91,11 @@ public record TakeoutName(String stem, String number, String extension, boolean 
 
     private static TakeoutName split(String name, boolean anySuffix) {
         String rest = Normalizer.normalize(name, Normalizer.Form.NFC);
+        Matcher renamed = RENAMED.matcher(rest);
+        if (renamed.matches()) {
+            TakeoutName first = split(renamed.group(1) + renamed.group(3), anySuffix);
+            return new TakeoutName(first.stem + renamed.group(2), "", first.extension, first.isEdited, first.isMotion);
+        }
         Matcher dot = EXTENSION.matcher(rest);
         String extension = dot.find() ? dot.group(1) : "";
         rest = extension.isEmpty() ? rest : rest.substring(0, dot.start());
@@ -92,9 +108,15 @@ public record TakeoutName(String stem, String number, String extension, boolean 
         }
         String number = numberOf(rest);
         rest = rest.substring(0, rest.length() - number.length());
-        int suffix = startOfSuffix(rest, anySuffix);
+        int suffix = VERSION.matcher(rest).find() ? -1 : startOfSuffix(rest, anySuffix);
         if (suffix > 0) {
             rest = rest.substring(0, suffix);
+        }
+        Matcher version = VERSION.matcher(rest);
+        boolean isEdited = suffix > 0;
+        if (version.find()) {
+            isEdited |= !version.group().equals("-original");
+            rest = rest.substring(0, version.start());
         }
         String type = extension.toLowerCase(Locale.ROOT);
         String marked = rest;
@@ -107,7 +129,13 @@ public record TakeoutName(String stem, String number, String extension, boolean 
         // The original may have had a number before Takeout added the suffix or another number.
         String inner = numberOf(rest);
         rest = rest.substring(0, Math.min(rest.length() - inner.length(), LONGEST_STEM));
-        return new TakeoutName(rest, inner + number, type, suffix > 0 || isAppleEdit, isMotion);
+        return new TakeoutName(rest, inner + number, type, isEdited || isAppleEdit, isMotion);
+    }
+
+    /** The name that a file had before it was renamed to avoid a clash: {@code IMG_0861.MOV} for {@code IMG_0861-1.MOV}. */
+    public static String beforeRenaming(String name) {
+        Matcher renamed = RENAMED.matcher(name);
+        return renamed.matches() ? renamed.group(1) + renamed.group(3) : name;
     }
 
     /** Whether its extension is that of a video. */

@@ -58,6 +58,9 @@ public final class PhotoMatcher {
 
     private final List<MediaItem> items;
     private final Map<Key, List<Place>> places = new HashMap<>();
+    /** The files, by the names that they had before a clash made them longer. */
+    private final Map<Key, List<Place>> namesakes = new HashMap<>();
+
     private final Map<String, NavigableMap<Long, List<Integer>>> sidecarsByTitle = new HashMap<>();
     /** A union-find forest. */
     private final int[] parents;
@@ -71,6 +74,11 @@ public final class PhotoMatcher {
                 TakeoutName name = TakeoutName.of(location.name());
                 places.computeIfAbsent(new Key(location.folder(), name), _ -> new ArrayList<>(2))
                         .add(new Place(i, location.name(), name));
+                if (!item.isSidecar()) {
+                    namesakes
+                            .computeIfAbsent(formerKey(location), _ -> new ArrayList<>(2))
+                            .add(new Place(i, location.name(), name));
+                }
             }
             if (item.isSidecar() && item.time().isPresent()) {
                 sidecarsByTitle
@@ -94,10 +102,18 @@ public final class PhotoMatcher {
 
     /** The stems under which the relatives of a file can be found in its folder. */
     public static Stream<String> stems(String fileName) {
-        return Stream.of(TakeoutName.of(fileName), TakeoutName.withAnySuffix(fileName))
+        return Stream.of(TakeoutName.of(fileName), TakeoutName.withAnySuffix(fileName), formerName(fileName))
                 .distinct()
                 .flatMap(TakeoutName::beginnings)
                 .distinct();
+    }
+
+    private static TakeoutName formerName(String fileName) {
+        return TakeoutName.of(TakeoutName.beforeRenaming(fileName));
+    }
+
+    private static Key formerKey(Location location) {
+        return new Key(location.folder(), formerName(location.name()));
     }
 
     private void joinAll() {
@@ -155,6 +171,7 @@ public final class PhotoMatcher {
         List<Match> matches = new ArrayList<>();
         for (Location location : file.locations()) {
             addNeighbours(index, location, matches);
+            addNamesakes(file, location, matches);
             addFromOtherFolders(file, location, matches);
         }
         Optional<Match> best = matches.stream()
@@ -191,6 +208,26 @@ public final class PhotoMatcher {
         }
     }
 
+    /**
+     * Each file of a photo is renamed on its own, so only the time tells that {@code IMG_0001_HEVC-4559381.MOV} belongs
+     * to {@code IMG_0001-2369297.HEIC}, and not to {@code IMG_0001.HEIC}.
+     */
+    private void addNamesakes(MediaItem file, Location location, List<Match> matches) {
+        TakeoutName own = TakeoutName.of(location.name());
+        for (Place other : namesakes.getOrDefault(formerKey(location), List.of())) {
+            if (other.name().stem().equals(own.stem()) || !agree(file, items.get(other.item()))) {
+                continue;
+            }
+            if (own.isVideo() && !other.name().isVideo()) {
+                matches.add(new Match(other.item(), Reason.COMPANION));
+            } else if (own.isVideo() == other.name().isVideo()
+                    && own.isEdited()
+                    && !other.name().isEdited()) {
+                matches.add(new Match(other.item(), Reason.EDITED_COPY));
+            }
+        }
+    }
+
     private Optional<Reason> reason(Place own, Place other, List<Place> neighbours) {
         MediaItem file = items.get(own.item());
         MediaItem target = items.get(other.item());
@@ -210,7 +247,9 @@ public final class PhotoMatcher {
         }
         if (own.name().isEdited() && !other.name().isEdited() && sameMedium) {
             // Apple's edited copies keep their time, and its numbers repeat.
-            return isFar && own.fileName().startsWith("IMG_E") ? Optional.empty() : Optional.of(Reason.EDITED_COPY);
+            boolean isApple =
+                    own.fileName().startsWith("IMG_E") || own.fileName().contains("-adjusted");
+            return isFar && isApple ? Optional.empty() : Optional.of(Reason.EDITED_COPY);
         }
         boolean isLiveVideo = !sameMedium
                 && own.name().isVideo()

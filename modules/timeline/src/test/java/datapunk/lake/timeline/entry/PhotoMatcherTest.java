@@ -71,6 +71,37 @@ final class PhotoMatcherTest {
     }
 
     @Test
+    void theVersionsThatIcloudpdSavesAreOnePhoto() {
+        assertOne(file(TAKEN, "y/IMG_1234.JPG"), file(TAKEN, "y/IMG_1234-adjusted.JPG"));
+        assertOne(file(TAKEN, "y/Lake-original.JPG"), file("", "y/Lake-adjusted.JPG"));
+        assertOne(file(TAKEN, "y/IMG_1234.HEIC"), file("", "y/IMG_1234-medium.JPG"));
+        assertOne(file(TAKEN, "y/IMG_1234-medium.JPG"), file("", "y/IMG_1234_HEVC-medium.MOV"));
+        assertOne(file(TAKEN, "y/IMG_1234_QAZXSW.HEIC"), file(TAKEN, "y/IMG_1234_QAZXSW_HEVC.MOV"));
+        assertApart(file(TAKEN, "y/IMG_1234.JPG"), file(WRONG, "y/IMG_1234-adjusted.JPG"));
+        assertApart(file(TAKEN, "y/steak.jpg"), file(LATER, "y/steak-medium.jpg"));
+    }
+
+    @Test
+    void timesMatchTheFilesThatWereRenamedBecauseOfAClash() {
+        assertGroups(List.of(
+                List.of(file(TAKEN, "y/FullSizeRender.JPG"), file(TAKEN, "y/FullSizeRender_HEVC.MOV")),
+                List.of(
+                        file(LATER, "y/FullSizeRender-2369297.JPG"),
+                        file(LATER, "y/FullSizeRender_HEVC-4559381.MOV"))));
+        assertGroups(List.of(
+                List.of(file(TAKEN, "y/IMG_0001.HEIC")),
+                List.of(file(LATER, "y/IMG_0001-2369297.HEIC"), file(LATER, "y/IMG_0001_HEVC.MOV"))));
+        assertGroups(List.of(
+                List.of(file(TAKEN, "y/IMG_0001.JPG")),
+                List.of(file(LATER, "y/IMG_0001-2369297.JPG"), file(LATER, "y/IMG_0001-adjusted-1369297.JPG"))));
+        assertGroups(List.of(
+                List.of(file(WRONG, "y/IMG_0861.MOV")),
+                List.of(file(TAKEN, "y/IMG_0861.HEIC"), file(TAKEN, "y/IMG_0861-1.MOV"))));
+        assertApart(file(TAKEN, "y/IMG_0001.JPG"), file(TAKEN, "y/IMG_0001-2369297.JPG"));
+        assertApart(file(TAKEN, "y/20190602-100007.jpg"), file(CAMERA, "y/20190602-120007.mov"));
+    }
+
+    @Test
     void theSidecarLeadsWhateverTheCameraSays() {
         assertOne(sidecar(TAKEN, "y/a.jpg"), file(CAMERA, "y/a.jpg"));
         assertOne(sidecar(TAKEN, "y/a.jpg"), file(WRONG, "y/a.jpg"), file("", "y/a-edited.jpg"));
