@@ -3049,13 +3049,14 @@ paths:
                 properties:
                   emptyAlbums:
                     type: array
-                    description: The albums that you created in which no photo passes the filters.
+                    description: The albums in which no photo passes the filters, if you created them or they have ambiguous names.
                     items:
                       type: object
                       required: [id, title]
                       properties:
                         id: {type: string}
                         title: {type: string}
+                        ambiguous: {type: integer, description: As in `albums`.}
                   albums:
                     type: array
                     items:
@@ -3064,6 +3065,9 @@ paths:
                       properties:
                         id: {type: string}
                         title: {type: string}
+                        ambiguous:
+                          type: integer
+                          description: How many names in an album of iCloud Photos were left out because several photos have them.
                         count: {type: integer}
                         firstDay: {type: string, format: date}
                         lastDay: {type: string, format: date}

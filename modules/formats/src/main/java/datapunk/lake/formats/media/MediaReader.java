@@ -45,11 +45,11 @@ public abstract sealed class MediaReader implements FormatReader permits PhotoRe
      * Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. Version 3
      * ignores false offsets, reads dates in names and rotations, and leaves out the thumbnail caches of other programs.
      * Version 4 hashes the whole file, and keeps a single file that has no date. Version 5 reads people and
-     * their faces from XMP.
+     * their faces from XMP. Version 6 tells apart the parts of an iCloud export, and knows its deleted photos.
      */
     @Override
     public int version() {
-        return 5;
+        return 6;
     }
 
     @Override

@@ -18,7 +18,7 @@ public final class TakeoutAlbums {
 
     /** Whether records of this kind and source are albums. Trips and the memories of a timeline have the same kind. */
     public static boolean isAlbum(ObservationKind kind, String feed) {
-        return kind == ObservationKind.MEMORY && feed.equals(FEED);
+        return kind == ObservationKind.MEMORY && (feed.equals(FEED) || feed.equals(ICloudPhotos.FEED));
     }
 
     /** Whether Google made this folder for the photos of a year, so that it is not an album of the user. */

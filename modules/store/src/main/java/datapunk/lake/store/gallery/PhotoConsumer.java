@@ -16,6 +16,7 @@ import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
+import io.vertx.sqlclient.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -31,7 +32,7 @@ public final class PhotoConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "photos";
 
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
     private static final long REACH = 2 * Fix.DAY;
     /** After more changed rows the planner gets new statistics at once. */
@@ -64,8 +65,8 @@ public final class PhotoConsumer implements ChangeConsumer {
     public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
         NavigableSet<Integer> days = new TreeSet<>();
         boolean hasChatChanged = false;
-        for (var changed :
-                changedDays.next(connection, shard, Integer.MAX_VALUE).entrySet()) {
+        var streams = changedDays.next(connection, shard, Integer.MAX_VALUE);
+        for (var changed : streams.entrySet()) {
             if (changed.getKey().kind() == ObservationKind.MEDIA) {
                 days.addAll(changed.getValue());
             } else if (changed.getKey().kind() == ObservationKind.CHAT) {
@@ -73,6 +74,13 @@ public final class PhotoConsumer implements ChangeConsumer {
             } else {
                 update(connection, shard, shown, (_, table) -> table.markAlbumsChanged());
             }
+        }
+        if (!streams.isEmpty()) {
+            followLists(
+                    connection,
+                    shard,
+                    streams.keySet().stream().map(stream -> stream.id()).toArray(Long[]::new),
+                    shown);
         }
         if (hasChatChanged || !days.isEmpty()) {
             followChats(connection, shard, hasChatChanged, days, shown);
@@ -147,18 +155,33 @@ public final class PhotoConsumer implements ChangeConsumer {
                 .forEach(day -> shown.derived(Set.of(ObservationKind.MEDIA), day - 1, day + 1));
     }
 
+    /** Finds the photos of iCloud's albums again. Each new part of an export can supply a name or make it ambiguous. */
+    private static void followLists(Connection connection, int shard, Long[] streams, ChangeBuilder shown)
+            throws SQLException {
+        update(
+                connection,
+                shard,
+                shown,
+                (database, table) -> regroup(database.own("listings", (Object) streams), database, table));
+    }
+
     /** Gives chat files the times of their messages: all of them, or those that are stored on some days. */
     private static void followChats(
             Connection connection, int shard, boolean isAll, Set<Integer> days, ChangeBuilder shown)
             throws SQLException {
-        update(connection, shard, shown, (database, table) -> {
-            List<UUID> changed = database.own("chat_times", isAll, days.toArray(Integer[]::new)).stream()
-                    .map(row -> row.getUUID(0))
-                    .toList();
-            if (!changed.isEmpty()) {
-                new Regrouping(database, table).runItems(changed);
-            }
-        });
+        update(
+                connection,
+                shard,
+                shown,
+                (database, table) ->
+                        regroup(database.own("chat_times", isAll, days.toArray(Integer[]::new)), database, table));
+    }
+
+    private static void regroup(List<Row> items, JdbcRows database, PhotoTable table) throws SQLException {
+        if (!items.isEmpty()) {
+            new Regrouping(database, table)
+                    .runItems(items.stream().map(row -> row.getUUID(0)).toList());
+        }
     }
 
     private static void place(Connection connection, int shard, ChangeBuilder shown, List<Period> periods)

@@ -110,7 +110,8 @@ public final class Schema {
             "V095_health_means",
             "V096_photo_embeddings",
             "V097_language_model",
-            "V098_contained_files");
+            "V098_contained_files",
+            "V099_icloud_photos");
 
     private Schema() {}
 

@@ -90,6 +90,9 @@ final class AlbumCommand implements Runnable {
         options.terminal().say(TextFormat.number(albums.size(), "album"));
         for (JsonObject album : albums) {
             String size = TextFormat.number(album.getLong("count", 0L), "photo");
+            if (album.containsKey("ambiguous")) {
+                size += ", " + TextFormat.number(album.getLong("ambiguous"), "ambiguous name") + " left out";
+            }
             options.terminal()
                     .say("  %s: %s (ID: %s)".formatted(album.getString("title"), size, album.getString("id")));
         }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
  * @param isDateOnly whether a photo, play or post has a date but no time of day
- * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message
+ * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message or of a row from iCloud
  * @param isCancelled whether an appointment or task was cancelled
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
@@ -63,7 +63,7 @@ record Details(
     static final List<String> NUMBERS =
             List.of("distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters");
 
-    private static final List<String> SIDECARS = List.of(Photos.SIDECARS, Photos.XMP);
+    private static final List<String> SIDECARS = List.of(Photos.SIDECARS, Photos.XMP, Photos.ICLOUD);
     private static final Pattern CANCELLED = Pattern.compile("\"STATUS\": \"(?i:CANCELLED)\"");
     private static final int BRIEF = 300;
     private static final JsonObject NONE = new JsonObject(Map.of());
@@ -132,15 +132,20 @@ record Details(
 
     /** The same for an item of a photo whose clock time the user has corrected, so that its recorded zone is void. */
     Details retimed(boolean isFirst) {
-        return retimed(isFirst, isWallClock || isFirst, false);
+        return retimed(isFirst, isWallClock || isFirst, false, Optional.empty());
     }
 
     /** The same for a file at the time of its message. When it was taken stays unknown, so no position is inferred. */
     Details sent(boolean isClock) {
-        return retimed(true, isClock, true);
+        return retimed(true, isClock, true, Optional.empty());
     }
 
-    private Details retimed(boolean isFirst, boolean isClock, boolean lacksTimeOfDay) {
+    /** The same for a file whose instant, and perhaps its zone, is known from a row of iCloud Photos. */
+    Details dated(Optional<ZoneId> zone) {
+        return retimed(true, false, false, zone);
+    }
+
+    private Details retimed(boolean isFirst, boolean isClock, boolean lacksTimeOfDay, Optional<ZoneId> zone) {
         return new Details(
                 text,
                 person,
@@ -152,7 +157,7 @@ record Details(
                 lacksTimeOfDay,
                 isFirst,
                 isCancelled,
-                Optional.empty(),
+                zone,
                 alternatives,
                 file,
                 chat,

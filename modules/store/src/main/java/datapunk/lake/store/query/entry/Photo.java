@@ -45,7 +45,7 @@ public record Photo(
             boolean forbidsInference,
             Optional<ZoneId> recordedZone) {}
 
-    /** The folders that it was found in, which may be albums, and whether it is a favourite in Google Photos. */
+    /** The folders that it was found in, which may be albums, and whether it is a favourite in its export. */
     public record Filing(List<String> folders, boolean isFavourite) {}
 
     /** The photo that consists of these items, which are at their stored times. */

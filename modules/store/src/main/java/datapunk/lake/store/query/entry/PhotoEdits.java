@@ -90,7 +90,7 @@ final class PhotoEdits {
                 .sorted(Comparator.comparingInt(Edit::order).reversed())
                 .toList();
         Told original = items.getFirst();
-        Optional<Sent> message = lacksTimeOfDay(original)
+        Optional<Sent> message = lacksTimeOfDay(original) && !original.details().isRetimed()
                 ? items.stream()
                         .flatMap(told -> Stream.ofNullable(sent.get(told.storedId())))
                         .min(Comparator.comparingLong(Sent::time))

@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.media.ICloudPhotos;
 import datapunk.lake.model.media.TakeoutAlbums;
 import datapunk.lake.store.query.entry.StoredMedia.Copy;
 import datapunk.lake.timeline.entry.MediaItem;
@@ -21,17 +22,21 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns files and sidecars into photos, and decides what each photo shows. */
 final class PhotoGrouping {
     private PhotoGrouping() {}
 
     /** The photos of some items. {@code isDeleted} tells whether a stored time is in a deleted period */
-    static List<PhotoGroup> group(Collection<StoredMedia> items, PhotoEdits edits, LongPredicate isDeleted) {
-        Map<Boolean, List<StoredMedia>> isXmp =
-                items.stream().collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
+    static List<PhotoGroup> group(
+            Collection<StoredMedia> items, ICloudRows rows, PhotoEdits edits, LongPredicate isDeleted) {
+        Map<Boolean, List<StoredMedia>> isXmp = items.stream()
+                .filter(item -> !item.isFrom(Photos.ICLOUD))
+                .collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
         List<List<StoredMedia>> photos = match(isXmp.getOrDefault(false, List.of()));
         XmpSidecars.attach(isXmp.getOrDefault(true, List.of()), photos);
+        rows.attach(photos);
         Set<ItemId> seen = new HashSet<>();
         Set<ItemId> shared = photos.stream()
                 .flatMap(List::stream)
@@ -39,7 +44,7 @@ final class PhotoGrouping {
                 .filter(id -> !seen.add(id))
                 .collect(Collectors.toSet());
         return photos.stream()
-                .map(photo -> describe(photo, shared, edits, isDeleted))
+                .map(photo -> describe(photo, shared, rows, edits, isDeleted))
                 .toList();
     }
 
@@ -107,7 +112,7 @@ final class PhotoGrouping {
     }
 
     private static PhotoGroup describe(
-            List<StoredMedia> photo, Set<ItemId> shared, PhotoEdits edits, LongPredicate isDeleted) {
+            List<StoredMedia> photo, Set<ItemId> shared, ICloudRows rows, PhotoEdits edits, LongPredicate isDeleted) {
         List<Told> items = new ArrayList<>(photo.size());
         List<ItemId> sharedItems = new ArrayList<>(0);
         for (StoredMedia item : photo) {
@@ -122,27 +127,31 @@ final class PhotoGrouping {
                             ? Details.brief(item.name())
                             : told.entry().title()));
         }
-        boolean isOrphan = photo.getFirst().isFrom(Photos.XMP);
+        boolean isOrphan =
+                photo.getFirst().isFrom(Photos.XMP) || photo.getFirst().isFrom(Photos.ICLOUD);
         return new PhotoGroup(
-                isOrphan ? items : edits.apply(XmpSidecars.apply(items, isDeleted), isDeleted),
+                isOrphan
+                        ? items
+                        : edits.apply(ICloudTimes.apply(XmpSidecars.apply(items, isDeleted), isDeleted), isDeleted),
                 sharedItems,
-                !isOrphan && !isTrashed(photo),
-                filing(photo));
+                !isOrphan && !isTrashed(photo) && !rows.isHidden(photo),
+                filing(photo, rows.findLists(photo)));
     }
 
-    private static Photo.Filing filing(List<StoredMedia> photo) {
+    private static Photo.Filing filing(List<StoredMedia> photo, Set<String> lists) {
         List<Copy> copies = photo.stream()
                 .filter(item -> !item.isFrom(Photos.IMMICH))
                 .flatMap(item -> item.copies().stream())
                 .toList();
         return new Photo.Filing(
-                copies.stream()
-                        .map(copy -> copy.location().folder())
+                Stream.concat(
+                                copies.stream().map(copy -> copy.location().folder()),
+                                lists.stream().filter(list -> list.startsWith(ICloudPhotos.ALBUM_PREFIX)))
                         .filter(folder -> !folder.isEmpty() && !TakeoutAlbums.isYear(folder))
                         .distinct()
                         .sorted()
                         .toList(),
-                copies.stream().anyMatch(Copy::isFavourite));
+                lists.contains(ICloudPhotos.FAVOURITES) || copies.stream().anyMatch(Copy::isFavourite));
     }
 
     /** The same as the SQL function {@code is_photo_part} computes. */

@@ -2,6 +2,7 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.media.ICloudPhotos;
 import datapunk.lake.model.media.TakeoutName;
 import datapunk.lake.store.query.entry.StoredMedia.Copy;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -24,6 +25,7 @@ public final class Photos {
     static final String IMMICH = "immich";
     static final String FILES = "media";
     static final String XMP = "xmp";
+    static final String ICLOUD = ICloudPhotos.FEED;
 
     /** A relative found by name may be in further folders, where it has further relatives. */
     private static final int ROUNDS = 2;
@@ -176,11 +178,13 @@ public final class Photos {
         }
         known.clear();
         edits.loadSentTimes(source, found.values());
-        List<Row> deleted = !edits.isEmpty() || found.values().stream().anyMatch(item -> item.isFrom(XMP))
-                ? source.rows("entry_deleted_periods")
-                : List.of();
+        List<Row> deleted =
+                !edits.isEmpty() || found.values().stream().anyMatch(item -> item.isFrom(XMP) || item.isFrom(ICLOUD))
+                        ? source.rows("entry_deleted_periods")
+                        : List.of();
         return PhotoGrouping.group(
                 found.values(),
+                new ICloudRows(source, found.values()),
                 edits,
                 time -> deleted.stream().anyMatch(row -> time >= row.getLong(0) && time < row.getLong(1)));
     }

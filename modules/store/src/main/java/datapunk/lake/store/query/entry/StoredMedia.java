@@ -18,21 +18,23 @@ final class StoredMedia {
      * Where one payload was found.
      *
      * @param path of its folder, if that is recorded; else empty
+     * @param archive the part of an iCloud export that it was in; else empty
      * @param modified when an XMP sidecar was last written, UTC milliseconds; 0 if unknown
      */
-    record Copy(Location location, String path, boolean isTrashed, boolean isFavourite, long modified) {
+    record Copy(Location location, String path, String archive, boolean isTrashed, boolean isFavourite, long modified) {
         static Copy of(Row row) {
             var attributes = new JsonObject(Objects.requireNonNullElse(row.getString(ItemScan.ATTRIBUTES), "{}"));
             String title = Objects.requireNonNullElse(row.getString(ItemScan.TITLE), "");
             // An Immich asset has no relatives by name, so it gets a folder of its own.
             if (row.getString(ItemScan.FEED).equals(Photos.IMMICH)) {
-                return new Copy(new Location(row.getUUID(ItemScan.ID).toString(), title), "", false, false, 0);
+                return new Copy(new Location(row.getUUID(ItemScan.ID).toString(), title), "", "", false, false, 0);
             }
             return new Copy(
                     new Location(
                             attributes.getValue("folder") instanceof String folder ? folder.intern() : "",
                             attributes.getValue("fileName") instanceof String name ? name : title),
                     attributes.getValue("folderPath") instanceof String path ? path.intern() : "",
+                    attributes.getValue("archive") instanceof String archive ? archive.intern() : "",
                     Objects.equals(attributes.getValue("trashed"), true),
                     Objects.equals(attributes.getValue("favorited"), true),
                     attributes.getValue("modifiedMillis") instanceof Number time ? time.longValue() : 0);

@@ -68,6 +68,15 @@ public final class GalleryAnswers {
         });
     }
 
+    private static void writeAlbum(JsonGenerator out, Row row) throws IOException {
+        out.writeStringField("id", row.getString(GalleryScan.MORE));
+        out.writeStringField("title", row.getString(GalleryScan.MORE + 1));
+        Long ambiguous = row.getLong(GalleryScan.MORE + 5);
+        if (ambiguous != null) {
+            out.writeNumberField("ambiguous", ambiguous);
+        }
+    }
+
     /** The albums, each with one of its photos. */
     public static Answer albums(LakeSnapshot snapshot, GalleryQuestions.Albums question) {
         Map<Boolean, List<Row>> isEmpty = new GalleryScan(snapshot, question.filter())
@@ -77,16 +86,14 @@ public final class GalleryAnswers {
             out.writeArrayFieldStart("emptyAlbums");
             for (Row row : isEmpty.getOrDefault(true, List.of())) {
                 out.writeStartObject();
-                out.writeStringField("id", row.getString(GalleryScan.MORE));
-                out.writeStringField("title", row.getString(GalleryScan.MORE + 1));
+                writeAlbum(out, row);
                 out.writeEndObject();
             }
             out.writeEndArray();
             out.writeArrayFieldStart("albums");
             for (Row row : isEmpty.getOrDefault(false, List.of())) {
                 out.writeStartObject();
-                out.writeStringField("id", row.getString(GalleryScan.MORE));
-                out.writeStringField("title", row.getString(GalleryScan.MORE + 1));
+                writeAlbum(out, row);
                 out.writeNumberField("count", row.getLong(GalleryScan.MORE + 2));
                 if (row.getInteger(GalleryScan.MORE + 3) != null) {
                     out.writeStringField(
