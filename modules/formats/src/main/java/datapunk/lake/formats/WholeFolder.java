@@ -95,5 +95,10 @@ final class WholeFolder {
         public void assumed(String sentence) {
             all.assumed(sentence);
         }
+
+        @Override
+        public void noteExportTime(long millis) {
+            all.noteExportTime(millis);
+        }
     }
 }

@@ -16,9 +16,9 @@ import java.util.HexFormat;
 /** The backup of an iPhone on a computer, in which each file is named by the SHA-1 hash of its domain and path. */
 public final class IphoneBackup {
     /** What to do about an encrypted backup. */
-    public static final String ENCRYPTED = "This iPhone backup is encrypted, so its messages cannot be read."
+    public static final String ENCRYPTED = "This iPhone backup is encrypted, so its messages and notes cannot be read."
             + " In Finder, iTunes or Apple Devices, turn off \"Encrypt local backup\", back up again and import the"
-            + " new backup. Or import the folder Library/Messages from a Mac that has your messages.";
+            + " new backup. Or import them from a Mac; messages are in its folder Library/Messages.";
 
     static final String LOG = hash("HomeDomain-Library/SMS/sms.db-wal");
     private static final String DATABASE = hash("HomeDomain-Library/SMS/sms.db");
@@ -39,9 +39,12 @@ public final class IphoneBackup {
     }
 
     static boolean isEncrypted(ContentHead head) {
-        return isDatabase(head.name())
-                && head.size() >= CIPHER_BLOCK
-                && SqliteHead.of(head).isEmpty();
+        return isDatabase(head.name()) && isCipherText(head);
+    }
+
+    /** Whether a file that has the name of a database is encrypted. */
+    public static boolean isCipherText(ContentHead head) {
+        return head.size() >= CIPHER_BLOCK && SqliteHead.of(head).isEmpty();
     }
 
     static boolean isDatabase(String name) {
@@ -54,7 +57,8 @@ public final class IphoneBackup {
         return database.siblings().test("Manifest.mbdb") ? name : name.substring(0, 2) + "/" + name;
     }
 
-    private static String hash(String text) {
+    /** Returns the name of a file in a backup, given its domain, a dash and its path. */
+    public static String hash(String text) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8)));

@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import org.sqlite.ProgressHandler;
@@ -61,7 +63,7 @@ public final class ReadOnlyDatabase implements AutoCloseable {
         connection = config.createConnection("jdbc:sqlite:" + uri);
         workLeft = MIN_WORK + (bytes / 4);
         try (Statement statement = connection.createStatement()) {
-            connection.unwrap(SQLiteConnection.class).setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, MAX_VALUE_BYTES);
+            limitValues(MAX_VALUE_BYTES);
             ProgressHandler.setHandler(connection, INSTRUCTIONS, new ProgressHandler() {
                 @Override
                 protected int progress() {
@@ -120,6 +122,33 @@ public final class ReadOnlyDatabase implements AutoCloseable {
             lookups.remove(key);
             return Map.of();
         }
+    }
+
+    /**
+     * Reads one binary value, which may be longer than other values. A null has no bytes.
+     *
+     * @return empty if the row is missing, or the value is damaged or longer than {@code maxBytes}
+     */
+    public Optional<byte[]> readBlob(String table, String column, long rowId, int maxBytes) {
+        try {
+            limitValues(maxBytes);
+            try (PreparedStatement query = connection.prepareStatement(select(table, column, "") + "= ?")) {
+                query.setLong(1, rowId);
+                try (ResultSet rows = query.executeQuery()) {
+                    return rows.next()
+                            ? Optional.of(Objects.requireNonNullElse(rows.getBytes(2), new byte[0]))
+                            : Optional.empty();
+                }
+            } finally {
+                limitValues(MAX_VALUE_BYTES);
+            }
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
+    }
+
+    private void limitValues(int bytes) throws SQLException {
+        connection.unwrap(SQLiteConnection.class).setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, bytes);
     }
 
     private static String select(String table, String columns, String join) {

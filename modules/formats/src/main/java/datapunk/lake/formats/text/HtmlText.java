@@ -17,8 +17,13 @@ public final class HtmlText implements NodeFilter {
 
     /** The text of HTML. @param most length from which on the rest is left out, in characters */
     public static String of(String html, int most) {
+        return of(Jsoup.parse(html).body(), most);
+    }
+
+    /** The same for HTML that is already parsed. */
+    public static String of(Element html, int most) {
         var visible = new HtmlText(most);
-        Jsoup.parse(html).body().filter(visible);
+        html.filter(visible);
         return visible.text.toString().strip();
     }
 

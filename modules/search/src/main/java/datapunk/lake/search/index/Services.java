@@ -13,8 +13,9 @@ import org.apache.lucene.search.TermQuery;
 public final class Services {
     static final String FIELD = "service";
     private static final String YOUTUBE = "google.youtube";
+    private static final String APPLE_NOTES = "apple.notes";
     private static final Set<String> BRANDS = Set.of(
-            "netflix spotify lastfm listenbrainz firefox safari facebook instagram messenger whatsapp telegram imessage sms strava swarm fitbit polarsteps dawarich"
+            "netflix spotify lastfm listenbrainz firefox safari facebook instagram messenger whatsapp telegram imessage sms strava swarm fitbit polarsteps dawarich evernote"
                     .split(" "));
     private static final Map<String, String> OTHER_NAMES = Map.of(
             "twitter",
@@ -34,7 +35,9 @@ public final class Services {
             "googleplay",
             "google.play",
             "googletasks",
-            "google.tasks");
+            "google.tasks",
+            "applenotes",
+            APPLE_NOTES);
 
     private Services() {}
 
@@ -63,7 +66,7 @@ public final class Services {
             return YOUTUBE;
         }
         int variant = feed.indexOf('.', feed.startsWith("google.") ? "google.".length() : 0);
-        return variant < 0 || feed.endsWith(".health") ? feed : feed.substring(0, variant);
+        return variant < 0 || feed.endsWith(".health") || feed.equals(APPLE_NOTES) ? feed : feed.substring(0, variant);
     }
 
     private static boolean isFromYoutube(FeedItem item) {

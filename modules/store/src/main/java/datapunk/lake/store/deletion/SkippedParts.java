@@ -27,6 +27,11 @@ final class SkippedParts {
             "sms-backup",
             "imessage",
             "telegram",
+            "apple-notes",
+            "apple-notes-export",
+            "evernote",
+            "outlook-pst",
+            "outlook-msg",
             ExportLayout.ORIGINALS);
 
     /** The counts of shortened texts, of Wi-Fi scans, and of the settings and commands of OwnTracks. */

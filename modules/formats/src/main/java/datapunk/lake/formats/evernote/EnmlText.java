@@ -1,0 +1,46 @@
+package datapunk.lake.formats.evernote;
+
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.notes.NoteBuilder;
+import datapunk.lake.formats.text.HtmlText;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+
+/** Turns the content of a note, which is XHTML with a few elements of Evernote's own, into plain text. */
+final class EnmlText {
+    private EnmlText() {}
+
+    /** Returns the text, and adds its links to the note. Checkboxes are written as {@code [x]} and {@code [ ]}. */
+    static String convert(String markup, NoteBuilder note, Sink sink) {
+        Element body = Jsoup.parse(markup).body();
+        for (Element element : body.getAllElements()) {
+            String style = element.attr("style").replace(" ", "");
+            if (element.nameIs("en-crypt")) {
+                reportEncrypted(sink);
+                element.text("[encrypted]");
+            } else if (element.nameIs("en-todo")) {
+                element.prependText(toCheckbox(element.attr("checked").equals("true")));
+            } else if (element.nameIs("a")) {
+                note.addLink(element.attr("href"));
+            } else if (style.contains("--en-checked:")) {
+                // The text of a list item is in a block, which would start a new line.
+                Element line = element.firstElementChild();
+                (line != null && line.nameIs("div") ? line : element)
+                        .prependText(toCheckbox(style.contains("--en-checked:true")));
+            } else if (style.contains("--en-task-group:true")) {
+                // This is a notice for old apps. The tasks themselves follow the content.
+                element.empty();
+            }
+        }
+        return HtmlText.of(body, NoteBuilder.MAX_TEXT);
+    }
+
+    static String toCheckbox(boolean isChecked) {
+        return isChecked ? "[x] " : "[ ] ";
+    }
+
+    static void reportEncrypted(Sink sink) {
+        sink.count("encryptedTexts");
+        sink.assumed("Some text is encrypted and was left out. To import it, decrypt it in Evernote and export again.");
+    }
+}
