@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Goes through a file of calendars and holds one event at a time. Components that have no end end with the next one. */
-final class CalendarWalk {
+public final class CalendarWalk {
     private static final Set<String> ITEMS = Set.of("VEVENT", "VTODO", "VJOURNAL");
     /** What lies in nothing but a calendar. */
     private static final Set<String> OUTER = Set.of("VEVENT", "VTODO", "VJOURNAL", "VFREEBUSY", "VTIMEZONE");
@@ -33,7 +33,8 @@ final class CalendarWalk {
     private CalendarZones zones;
     private boolean found;
 
-    CalendarWalk(ReadOptions options, Sink sink) {
+    /** A walk whose streams count as one file. */
+    public CalendarWalk(ReadOptions options, Sink sink) {
         this.options = options;
         this.zones = new CalendarZones(options, sink);
         this.sink = sink;
@@ -41,7 +42,7 @@ final class CalendarWalk {
     }
 
     /** Reads to the end. */
-    void read(InputStream in) throws IOException {
+    public void read(InputStream in) throws IOException {
         PropertyReader properties = PropertyReader.of(in, new TextDecoder(options, sink));
         boolean ended = true;
         for (Optional<Property> next = properties.next(); next.isPresent(); next = properties.next()) {

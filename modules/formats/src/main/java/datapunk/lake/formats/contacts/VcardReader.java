@@ -11,10 +11,12 @@ import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.PropertyReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Reads address books (vCard 2.1, 3.0 and 4.0), person by person. */
 public final class VcardReader implements FormatReader {
@@ -67,8 +69,17 @@ public final class VcardReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        PropertyReader properties = PropertyReader.of(content.bytes(), new TextDecoder(content.options(), sink));
+        read(content, new VcardPerson(), sink);
+    }
+
+    /** Returns a reader of cards that come from one file in several streams. */
+    public static IOConsumer<InputStream> openSeries(Sink sink) {
         var people = new VcardPerson();
+        return cards -> read(Content.of(cards), people, sink);
+    }
+
+    private static void read(Content content, VcardPerson people, Sink sink) throws IOException {
+        PropertyReader properties = PropertyReader.of(content.bytes(), new TextDecoder(content.options(), sink));
         Deque<Component> open = new ArrayDeque<>();
         boolean found = false;
         boolean ended = true;

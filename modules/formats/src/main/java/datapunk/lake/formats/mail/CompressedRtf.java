@@ -13,7 +13,7 @@ import java.util.Arrays;
  * reference has an offset of 12 bits into a ring of the last 4,096 bytes, and a length of 4 bits, to which 2 is added.
  * The ring starts with common RTF, so the reference {@code 00 04} gives its first six bytes, which begin every file.
  */
-final class CompressedRtf {
+public final class CompressedRtf {
     private static final int HEADER_BYTES = 16;
     private static final int UNCOMPRESSED = 0x414c454d;
     private static final int RING_BYTES = 4096;
@@ -29,7 +29,7 @@ final class CompressedRtf {
     private CompressedRtf() {}
 
     /** Returns as much as can be read, which is less than nine times the input. */
-    static byte[] expand(byte[] packed) {
+    public static byte[] expand(byte[] packed) {
         if (packed.length < HEADER_BYTES) {
             return new byte[0];
         }

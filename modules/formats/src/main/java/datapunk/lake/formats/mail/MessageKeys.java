@@ -49,6 +49,13 @@ final class MessageKeys {
         }
         List<String> files = message.files().stream().map(MailPart::fileName).toList();
         long content = letters(subject + files + text);
+        // The checksums of a converted email cannot agree with those of its original, so these are a family too.
+        if (!headers.first(ConvertedEmails.HEADER).isEmpty()) {
+            UUID converted =
+                    new Sha256().add(ItemRecord.key(key, time, "converted")).id();
+            UUID checksum = new Sha256().add(Long.toString(content)).id();
+            return new Key(key, key, Optional.of(new ContentHashes(converted, List.of(checksum))));
+        }
         Long first = contents.putIfAbsent(new Slot(Hash64.of(key), time), content);
         if (contents.size() > REMEMBERED) {
             contents.pollFirstEntry();

@@ -8,6 +8,7 @@ import com.rtfparserkit.rtf.CommandType;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.formats.archive.UnpackGuard;
+import datapunk.lake.formats.text.LenientRtfParser;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,20 +54,6 @@ final class RichTextExtractor extends RtfListenerAdaptor {
         }
     }
 
-    /** Some programs name a code page that does not exist, such as 0. The fonts then say which one applies. */
-    private static final class LenientParser extends StandardRtfParser {
-        @Override
-        public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
-            try {
-                super.processCommand(command, parameter, hasParameter, optional);
-            } catch (IllegalArgumentException e) {
-                if (command != Command.ansicpg) {
-                    throw e;
-                }
-            }
-        }
-    }
-
     private RichTextExtractor(PageCollector pages) {
         this.pages = pages;
     }
@@ -74,7 +61,7 @@ final class RichTextExtractor extends RtfListenerAdaptor {
     /** Reads a file up to its end, or up to the first damage. */
     static Extraction extract(Path file, int limit) throws IOException {
         var extractor = new RichTextExtractor(new PageCollector(limit));
-        var parser = new LenientParser();
+        var parser = new LenientRtfParser();
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {
             try {
                 UnpackGuard.wrapFailures(() -> {

@@ -1,0 +1,203 @@
+package datapunk.lake.formats.outlook;
+
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.calendar.CalendarWalk;
+import datapunk.lake.formats.contacts.VcardReader;
+import datapunk.lake.formats.mail.ConvertedEmails;
+import datapunk.lake.formats.notes.NoteBuilder;
+import datapunk.lake.formats.outlook.convert.CalendarText;
+import datapunk.lake.formats.outlook.convert.ContactText;
+import datapunk.lake.formats.outlook.convert.ItemBody;
+import datapunk.lake.formats.outlook.convert.MimeEmail;
+import datapunk.lake.formats.outlook.mapi.DamageException;
+import datapunk.lake.formats.outlook.mapi.MapiProperties;
+import datapunk.lake.formats.outlook.mapi.MapiProperty;
+import datapunk.lake.formats.outlook.pst.PstFolders;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.SourceRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOSupplier;
+
+/** Makes the records of the items in one file, and reports what it leaves out. */
+final class OutlookItems {
+    private static final Feed NOTES = new Feed("outlook", Feed.Precision.SECOND, false);
+    private static final int MAX_NAMED_CLASSES = 20;
+    private static final int MAX_FRAGMENT = 300;
+
+    private final Sink sink;
+    private final ConvertedSink converted = new ConvertedSink();
+    private final ConvertedEmails emails = new ConvertedEmails(converted);
+    private final CalendarWalk calendar = new CalendarWalk(ReadOptions.NONE, converted);
+    private final IOConsumer<InputStream> cards = VcardReader.openSeries(converted);
+    private final Set<String> otherClasses = new TreeSet<>();
+    private long position;
+    private int damagedItems;
+    private int damagedAttachments;
+
+    OutlookItems(Sink sink) {
+        this.sink = sink;
+    }
+
+    /** Adds an item, or rejects it if it is damaged. The position is its byte offset. */
+    void add(IOSupplier<MapiProperties> source, PstFolders.Folder folder, long position) throws IOException {
+        this.position = position;
+        String description = String.join("/", folder.path());
+        try {
+            MapiProperties item = source.get();
+            description = (description.isEmpty() ? "" : description + ": ") + item.readSubject();
+            sink.count(convert(item, folder));
+        } catch (DamageException e) {
+            damagedItems++;
+            sink.count("damaged_items");
+            reject("message-damaged", e.getMessage() + (description.isEmpty() ? "" : " (" + description + ")"));
+        }
+    }
+
+    /** Returns the name under which the report counts the item. */
+    private String convert(MapiProperties item, PstFolders.Folder folder) throws IOException {
+        ItemClass kind = ItemClass.find(item);
+        if (kind != ItemClass.EMAIL && EmailLabels.isDeleted(folder)) {
+            sink.assumed("Deleted items were left out, except for emails, which have the label Trash.");
+            return "deleted_items";
+        }
+        String folderName = folder.path().isEmpty() ? "" : folder.path().getLast();
+        switch (kind) {
+            case EMAIL -> addEmail(item, folder);
+            case APPOINTMENT -> addToCalendar(CalendarText.writeAppointment(item, folderName));
+            case TASK -> addToCalendar(CalendarText.writeTask(item, folderName));
+            case CONTACT -> cards.accept(ContactText.write(item));
+            case NOTE -> addNote(item);
+            case OTHER -> noteOtherClass(item.readText(MapiProperty.MESSAGE_CLASS));
+        }
+        return kind.getCountName();
+    }
+
+    private void addEmail(MapiProperties item, PstFolders.Folder folder) throws IOException {
+        var email = new MimeEmail(item, EmailLabels.list(item, folder));
+        emails.add(email.open(), position);
+        for (String attachment : email.getDamagedAttachments()) {
+            damagedAttachments++;
+            reject("file-damaged", attachment + " (" + item.readSubject() + ")");
+        }
+        if (email.countAttachmentsWithoutFile() > 0) {
+            sink.count("attachments_without_file", email.countAttachmentsWithoutFile());
+            sink.assumed("Attachments that are links or embedded objects, and not files, were left out.");
+        }
+    }
+
+    private void addToCalendar(CalendarText text) throws IOException {
+        calendar.read(text.open());
+        if (text.isRuleLost()) {
+            sink.count("recurrences_not_converted");
+            sink.assumed(
+                    "Some appointments or tasks repeat in a way that could not be converted, and appear only once.");
+        }
+        if (text.countAttachments() > 0) {
+            sink.count("attachments_only_named", text.countAttachments());
+            sink.assumed("Of the files attached to appointments and tasks, only the names were kept.");
+        }
+    }
+
+    /** The search key stays the same when a note is edited or copied into another mailbox. */
+    private void addNote(MapiProperties item) throws IOException {
+        var note = new NoteBuilder();
+        item.readCategories().forEach(note::addTag);
+        item.readTime(MapiProperty.MODIFICATION_TIME).ifPresent(time -> {
+            note.getAttributes().put("modified", time.toString());
+            sink.noteExportTime(time.toEpochMilli());
+        });
+        Optional<Instant> created = item.readTime(MapiProperty.CREATION_TIME, MapiProperty.SUBMIT_TIME);
+        String title = item.readSubject();
+        String key =
+                HexFormat.of().formatHex(item.readBytes(MapiProperty.SEARCH_KEY).toArray());
+        var record = ItemRecord.of(NOTES, ObservationKind.NOTE, position)
+                .key(key.isEmpty() ? title : key)
+                .at(created.stream().mapToLong(Instant::toEpochMilli).findFirst());
+        sink.record(note.build(record, title, NoteBuilder.removeTitle(title, ItemBody.readPlain(item)), sink));
+    }
+
+    private void noteOtherClass(String name) {
+        if (otherClasses.size() < MAX_NAMED_CLASSES) {
+            otherClasses.add(shorten(name, 60));
+        }
+    }
+
+    private void reject(String reason, String fragment) {
+        sink.reject(reason, "", position, shorten(fragment, MAX_FRAGMENT));
+    }
+
+    static String shorten(String text, int max) {
+        return text.codePoints()
+                .limit(max)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+
+    /** Reports the classes that were left out, and returns a sentence for each kind of damage. */
+    List<String> finish() {
+        if (!otherClasses.isEmpty()) {
+            sink.assumed("Items of these classes were left out: " + String.join(", ", otherClasses) + ".");
+        }
+        List<String> sentences = new ArrayList<>();
+        if (damagedItems > 0) {
+            sentences.add(String.format(Locale.ROOT, "Items that could not be read: %,d.", damagedItems));
+        }
+        if (damagedAttachments > 0) {
+            sentences.add(String.format(
+                    Locale.ROOT,
+                    "Attachments that could not be read, and are missing from their emails: %,d.",
+                    damagedAttachments));
+        }
+        return sentences;
+    }
+
+    /** Gives records their place in the Outlook file, and drops the counts of a format that the user never had. */
+    private final class ConvertedSink implements Sink {
+        @Override
+        public void record(SourceRecord record) {
+            if (record instanceof ItemRecord item) {
+                sink.record(new ItemRecord(
+                        item.feed(),
+                        item.kind(),
+                        item.span(),
+                        item.shape(),
+                        item.key(),
+                        item.texts(),
+                        item.attributes(),
+                        item.parent(),
+                        position));
+            }
+        }
+
+        @Override
+        public void count(String name, long count) {}
+
+        @Override
+        public void reject(String reason, String field, long convertedPosition, String fragment) {
+            sink.reject(reason, field, position, fragment);
+        }
+
+        @Override
+        public void partial(String why) {
+            sink.partial(why);
+        }
+
+        @Override
+        public void assumed(String sentence) {
+            sink.assumed(sentence);
+        }
+    }
+}
