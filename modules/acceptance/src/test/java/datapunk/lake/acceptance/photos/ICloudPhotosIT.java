@@ -46,10 +46,14 @@ class ICloudPhotosIT extends PhotoTestCase {
 
     /** A picture whose time has no zone, and which has no position. */
     private static byte[] clock(String time) throws IOException {
+        return withXmp("exif:DateTimeOriginal='" + time + "'");
+    }
+
+    private static byte[] withXmp(String attributes) throws IOException {
         byte[] jpeg = plain(8);
         byte[] xmp = ("http://ns.adobe.com/xap/1.0/\0<x:xmpmeta xmlns:x='adobe:ns:meta/'>"
                         + "<rdf:RDF xmlns:rdf='http://www.w3.org/1999/02/22-rdf-syntax-ns#'><rdf:Description rdf:about=''"
-                        + " xmlns:exif='http://ns.adobe.com/exif/1.0/' exif:DateTimeOriginal='" + time + "'/>"
+                        + " xmlns:exif='http://ns.adobe.com/exif/1.0/' " + attributes + "/>"
                         + "</rdf:RDF></x:xmpmeta>")
                 .getBytes(UTF_8);
         return ByteBuffer.allocate(jpeg.length + 4 + xmp.length)
@@ -222,5 +226,32 @@ class ICloudPhotosIT extends PhotoTestCase {
         change("delete", photo(2014, "IMG_0861.MOV").getString("id"));
         assertPhotos(2014);
         assertFalse(http.text("/api/photos").contains("IMG_0861"));
+    }
+
+    @Test
+    void timesTellApartTwoRowsWithOneName() throws IOException {
+        load(
+                ONE + "Photos/IMG_0900.JPG", camera("2015-07-01T10:00"),
+                ONE + "Photos/IMG_0900-1.JPG", camera("2015-07-08T10:00"),
+                ONE + "Photos/IMG_0901.JPG", plain(15),
+                ONE + "Photos/IMG_0901-1.JPG", plain(16),
+                ONE + TABLE,
+                        table(
+                                "IMG_0900.JPG 2015-07-01T10:00",
+                                "IMG_0900.JPG 2015-07-08T10:00 hidden",
+                                "IMG_0901.JPG 2015-07-02T10:00",
+                                "IMG_0901.JPG 2015-07-09T10:00 hidden"));
+        assertPhotos(2015, "IMG_0900.JPG 01T10:00 [13,52]");
+        assertFalse(http.text("/api/photos?undated=true").contains("IMG_0901"));
+    }
+
+    @Test
+    void aPhotoThatARowDatesIntoADeletedPeriodLosesItsPosition() throws IOException {
+        load(
+                ONE + "Photos/IMG_1000.JPG", withXmp("exif:GPSLatitude='54,10.8N' exif:GPSLongitude='12,4.8E'"),
+                ONE + TABLE, table("IMG_1000.JPG 2016-07-01T10:00"));
+        assertPhotos(2016, "IMG_1000.JPG 01T10:00 [12.08,54.18]");
+        lake.client.delete(Instant.parse("2016-07-01T09:00:00Z"), Instant.parse("2016-07-01T11:00:00Z"));
+        assertPhotos(2016, "IMG_1000.JPG 01T10:00");
     }
 }

@@ -110,6 +110,7 @@ public final class AlbumListReader implements FormatReader {
         String builtIn = BUILT_IN.get(title);
         if (builtIn == null) {
             attributes.put("folder", ICloudPhotos.ALBUM_PREFIX + title);
+            sink.assumed("A name that several photos have is left out of its album. ./lake edit album counts these.");
         } else {
             attributes.put("list", builtIn);
         }

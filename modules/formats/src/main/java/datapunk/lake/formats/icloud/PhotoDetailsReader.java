@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /**
  * Reads {@code Photo Details.csv}, which has a row for each file in its folder. A row is a sidecar, and the store finds
  * its file. Its key leaves out the folder, so that a photo which a later export has in another part, or among the
- * deleted ones, is the same record.
+ * deleted ones, is the same record. The import date tells apart two duplicates in one library.
  */
 public final class PhotoDetailsReader implements FormatReader {
     static final Feed FEED = new Feed(ICloudPhotos.FEED, Feed.Precision.MINUTE, false);
@@ -87,8 +87,9 @@ public final class PhotoDetailsReader implements FormatReader {
                 sink.count("rowsWithoutFile");
                 sink.assumed("Some rows name a file that is not in their folder. A row is not shown without its file.");
             }
+            OptionalLong imported = ExportDate.parse(table.get(table.column(IMPORTED)));
             sink.record(ItemRecord.of(FEED, ObservationKind.MEDIA, table.position())
-                    .key(Content.alike(name), table.get(table.column(CHECKSUM)), table.get(table.column(IMPORTED)))
+                    .key(Content.alike(name), table.get(table.column(CHECKSUM)), imported)
                     .at(readTime(table, sink))
                     .title(Content.alike(name))
                     .media(List.of(name))

@@ -124,14 +124,24 @@ final class ICloudRows {
                 .filter(other -> !id(other.item()).equals(id(row.item())))
                 .toList();
         List<Entry> found = prefer(files.getOrDefault(name, List.of()), isInArchive).stream()
-                .filter(file -> file.hasNameOf(row) || rivals.stream().noneMatch(file::hasNameOf) || agree(file, row))
-                .filter(file -> file.hasNameOf(row)
-                        || name.name().equals(row.copy().location().name()))
-                .filter(file -> agree(file, row) || rivals.stream().noneMatch(rival -> agree(file, rival)))
+                .filter(file -> canDescribe(row, file, rivals))
                 .toList();
         found = prefer(found, file -> agree(file, row));
         boolean isNameShared = rivals.stream().anyMatch(row::hasNameOf);
         return isNameShared ? found : prefer(found, row::hasNameOf);
+    }
+
+    /**
+     * A row may have the name that its file had before a clash. It leaves a file to another row that has
+     * the exact name, or that alone has the time.
+     */
+    private static boolean canDescribe(Entry row, Entry file, List<Entry> rivals) {
+        String name = row.copy().location().name();
+        if (!file.hasNameOf(row) && !TakeoutName.beforeRenaming(name).equals(name)) {
+            return false;
+        }
+        boolean hasOwnRow = !file.hasNameOf(row) && rivals.stream().anyMatch(file::hasNameOf);
+        return !hasOwnRow && (agree(file, row) || rivals.stream().noneMatch(rival -> agree(file, rival)));
     }
 
     private static List<Entry> prefer(List<Entry> files, Predicate<Entry> isBetter) {
