@@ -131,22 +131,33 @@ class ICloudPhotosIT extends PhotoTestCase {
     void hiddenAndDeletedPhotosAreShownNowhere() throws IOException {
         byte[] duplicate = camera("2012-07-06T10:00");
         JsonObject report = load(
-                ONE + "Photos/IMG_1200.JPG", camera("2012-07-01T10:00"),
-                ONE + "Photos/IMG_1201.JPG", camera("2012-07-02T10:00"),
-                ONE + "Photos/IMG_1201-1.MOV", video(1),
-                ONE + "Photos/IMG_1202.JPG", plain(11),
-                ONE + "Photos/IMG_1203.JPG", camera("2012-07-04T10:00"),
-                ONE + "Photos/IMG_1205.JPG", duplicate,
-                ONE + "Recently Deleted/IMG_1204.JPG", camera("2012-07-05T10:00"),
-                ONE + "Recently Deleted/IMG_1206.JPG", duplicate,
-                ONE + "Albums/Hidden.csv", "imgName\nIMG_1203.JPG\n",
+                ONE + "Photos/IMG_1200.JPG",
+                camera("2012-07-01T10:00"),
+                ONE + "Photos/IMG_1201.JPG",
+                camera("2012-07-02T10:00"),
+                ONE + "Photos/IMG_1201-1.MOV",
+                video(1),
+                ONE + "Photos/IMG_1202.JPG",
+                plain(11),
+                ONE + "Photos/IMG_1203.JPG",
+                camera("2012-07-04T10:00"),
+                ONE + "Photos/IMG_1205.JPG",
+                duplicate,
+                ONE + "Recently Deleted/IMG_1204.JPG",
+                camera("2012-07-05T10:00"),
+                ONE + "Recently Deleted/IMG_1206.JPG",
+                duplicate,
+                ONE + "Recently Deleted/Photo Details.csv",
+                table("IMG_1206.JPG 2012-07-06T10:00 deleted"),
+                ONE + "Albums/Hidden.csv",
+                "imgName\nIMG_1203.JPG\n",
                 ONE + TABLE,
-                        table(
-                                "IMG_1200.JPG 2012-07-01T10:00",
-                                "IMG_1201.JPG 2012-07-02T10:00 hidden",
-                                "IMG_1202.JPG 2012-07-03T10:00 deleted",
-                                "IMG_1203.JPG 2012-07-04T10:00",
-                                "IMG_1205.JPG 2012-07-06T10:00"));
+                table(
+                        "IMG_1200.JPG 2012-07-01T10:00",
+                        "IMG_1201.JPG 2012-07-02T10:00 hidden",
+                        "IMG_1202.JPG 2012-07-03T10:00 deleted",
+                        "IMG_1203.JPG 2012-07-04T10:00",
+                        "IMG_1205.JPG 2012-07-06T10:00"));
         String[] shown = {"IMG_1200.JPG 01T10:00 [13,52]", "IMG_1205.JPG 06T10:00 [13,52]"};
         assertPhotos(2012, shown);
         for (String name : List.of("IMG_1201", "IMG_1202", "IMG_1203", "IMG_1204")) {
@@ -231,16 +242,24 @@ class ICloudPhotosIT extends PhotoTestCase {
     @Test
     void timesTellApartTwoRowsWithOneName() throws IOException {
         load(
-                ONE + "Photos/IMG_0900.JPG", camera("2015-07-01T10:00"),
-                ONE + "Photos/IMG_0900-1.JPG", camera("2015-07-08T10:00"),
-                ONE + "Photos/IMG_0901.JPG", plain(15),
-                ONE + "Photos/IMG_0901-1.JPG", plain(16),
+                ONE + "Photos/IMG_0900.JPG",
+                camera("2015-07-01T10:00"),
+                ONE + "Photos/IMG_0900-1.JPG",
+                camera("2015-07-08T10:00"),
+                ONE + "Photos/IMG_0901.JPG",
+                plain(15),
+                ONE + "Photos/IMG_0901-1.JPG",
+                plain(16),
+                ONE + "Photos/IMG_0902.JPG",
+                plain(17),
                 ONE + TABLE,
-                        table(
-                                "IMG_0900.JPG 2015-07-01T10:00",
-                                "IMG_0900.JPG 2015-07-08T10:00 hidden",
-                                "IMG_0901.JPG 2015-07-02T10:00",
-                                "IMG_0901.JPG 2015-07-09T10:00 hidden"));
+                table(
+                        "IMG_0900.JPG 2015-07-01T10:00",
+                        "IMG_0900.JPG 2015-07-08T10:00 hidden",
+                        "IMG_0901.JPG 2015-07-02T10:00",
+                        "IMG_0901.JPG 2015-07-09T10:00 hidden",
+                        "IMG_0902.JPG 2015-07-03T10:00",
+                        "IMG_0902.JPG 2015-07-10T10:00 hidden"));
         assertPhotos(2015, "IMG_0900.JPG 01T10:00 [13,52]");
         assertFalse(http.text("/api/photos?undated=true").contains("IMG_0901"));
     }

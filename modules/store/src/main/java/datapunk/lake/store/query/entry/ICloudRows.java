@@ -223,12 +223,23 @@ final class ICloudRows {
     /** A kept copy is a duplicate in iCloud with a row of its own, or a file outside of the export. */
     private boolean hasKeptCopy(StoredMedia file, List<StoredMedia> photo) {
         List<StoredMedia> own = rowsByFile.getOrDefault(file, List.of());
-        Set<UUID> hiding = own.stream().filter(this::hides).map(ICloudRows::id).collect(Collectors.toSet());
+        List<StoredMedia> hiding = own.stream().filter(this::hides).toList();
         Set<Name> described =
                 own.stream().flatMap(row -> row.copies().stream()).map(Name::of).collect(Collectors.toSet());
-        return own.stream().anyMatch(row -> photo.contains(row) && !hiding.contains(id(row)))
+        return own.stream()
+                        .anyMatch(row ->
+                                photo.contains(row) && hiding.stream().allMatch(other -> isDuplicate(row, other)))
                 || file.copies().stream()
                         .anyMatch(copy -> !copy.isTrashed() && !described.contains(Name.of(copy)) && !isStale(copy));
+    }
+
+    /** Two rows of one file are not duplicates if they are versions of one row, or compete for one name in one folder. */
+    private static boolean isDuplicate(StoredMedia row, StoredMedia other) {
+        return !id(row).equals(id(other))
+                && row.copies().stream()
+                        .noneMatch(here -> other.copies().stream()
+                                .anyMatch(there -> here.location().equals(there.location())
+                                        && here.path().equals(there.path())));
     }
 
     /** Whether an older reader has found this copy, which did not record the part of an export. */
