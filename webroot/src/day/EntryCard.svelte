@@ -17,6 +17,7 @@
   import NightChart from '../vitals/NightChart.svelte'
   import { w } from '../words'
   import Curve from './Curve.svelte'
+  import NoteParts from './NoteParts.svelte'
 
   interface Props {
     entry: Entry
@@ -100,6 +101,7 @@
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if night}<NightChart {night} />{/if}
   {#if text}<p class="text">{text}</p>{/if}
+  {#if family === 'note'}<NoteParts attributes={statements?.[0]?.attributes} />{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}
   {#if facts.length || people.length}

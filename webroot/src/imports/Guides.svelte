@@ -12,6 +12,7 @@
   import Megaphone from '@lucide/svelte/icons/megaphone'
   import MessageCircle from '@lucide/svelte/icons/message-circle'
   import Music from '@lucide/svelte/icons/music'
+  import NotebookText from '@lucide/svelte/icons/notebook-text'
   import Route from '@lucide/svelte/icons/route'
   import Rich from '../parts/Rich.svelte'
   import { router } from '../state/router.svelte'
@@ -20,7 +21,8 @@
   /** Where people find their data, step by step for each source that the lake can read. */
   const g = w.add.guides
   const guides = [
-    { icon: MapPin, ...g.android }, { icon: MapPin, ...g.iphone }, { icon: Archive, ...g.takeout }, { icon: Image, ...g.photos }, { icon: Mail, ...g.mail },
+    { icon: MapPin, ...g.android }, { icon: MapPin, ...g.iphone }, { icon: Archive, ...g.takeout }, { icon: Image, ...g.photos }, { icon: Image, ...g.icloudPhotos },
+    { icon: Mail, ...g.mail }, { icon: Mail, ...g.outlook }, { icon: NotebookText, ...g.appleNotes }, { icon: NotebookText, ...g.evernote },
     ...[g.whatsappAndroid, g.whatsappIphone, g.messenger, g.instagram, g.imessage, g.sms, g.telegram, g.googleChat].map((guide) => ({ icon: MessageCircle, ...guide })),
     { icon: Megaphone, ...g.x }, { icon: Megaphone, ...g.posts }, ...[g.spotify, g.listenbrainz, g.lastfm].map((guide) => ({ icon: Music, ...guide })), { icon: Film, ...g.netflix },
     ...[g.chrome, g.firefox, g.safari].map((guide) => ({ icon: Globe, ...guide })), ...[g.apple, g.samsung, g.fitbit].map((guide) => ({ icon: HeartPulse, ...guide })),

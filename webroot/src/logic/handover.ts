@@ -33,6 +33,7 @@ export interface ImportState {
 const SOURCES: [RegExp, () => string][] = [
   [/^google.(records|semantic|timeline|settings)/, () => w.add.sources.timeline],
   [/^(gpx|kml|tcx|fit|geojson|nmea|csv)\b/, () => w.add.sources.tracks],
+  [/^icloud/, () => feedName('icloud.photos')],
   [/keep/, () => w.entries.names.note], [/^netflix/, () => 'Netflix'], [/^lastfm/, () => 'Last.fm'], [/^x\b/, () => 'X'], [/^facebook/, () => 'Facebook'], [/^instagram/, () => 'Instagram'], [/^fitbit/, () => 'Fitbit'],
   [/chrome|activity|browser/, () => w.entries.names.web], [/youtube/, () => w.entries.names.watch],
   [/photo|video/, () => w.entries.names.photo], [/^(mbox|eml|mail)/, () => w.entries.names.mail], [/^ics/, () => w.entries.names.event],
@@ -41,7 +42,7 @@ const SOURCES: [RegExp, () => string][] = [
 ]
 
 /** The formats whose names begin with that of their source. */
-const SOURCE_OF_FORMAT = /^(google-(access|contacts|fit|play)|samsung-health|meta|overland|owntracks|sms|strava|xmp)(?=-)/
+const SOURCE_OF_FORMAT = /^(google-(access|contacts|fit|play)|apple-notes|samsung-health|meta|outlook|overland|owntracks|sms|strava|xmp)(?=-)/
 
 /** What people call a source, from the name of a format or a feed. */
 export function sourceName(name: string): string {
@@ -88,7 +89,7 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
 }
 
 /** An encrypted backup or a log without its database. The file is intact, and its message says what to do. */
-const needsAction = (f: LedgerFile): boolean => f.format === 'imessage' && f.status === 'failed' && !!f.message
+const needsAction = (f: LedgerFile): boolean => ['imessage', 'apple-notes'].includes(f.format) && f.status === 'failed' && !!f.message
 
 /** What is wrong with a file, in a sentence without advice on formats. */
 export function problemOf(f: LedgerFile): string {

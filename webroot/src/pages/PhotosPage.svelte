@@ -95,6 +95,7 @@
       {#if album}<AlbumActions {album} {selection} />{/if}
     </div>
     {#if isCreating}<AlbumDialog photos={[]} onclose={() => (isCreating = false)} />{/if}
+    {#if album?.ambiguous}<p class="lead dim" data-testid="ambiguous">{w.photos.ambiguous(album.ambiguous)}</p>{/if}
     <MediaNotice />
     {#if problem}
       <p class="lead" role="alert">{problem}</p>

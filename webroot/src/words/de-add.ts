@@ -1,4 +1,5 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
+import { archiveGuides } from './de-guides-archives'
 import { translateNote } from './de-import-notes'
 
 const files = (n: number): string => plural(n, 'Datei', 'Dateien')
@@ -55,6 +56,7 @@ export const add: typeof import('./en-add').add = {
       ],
       about: 'Dauert bei Gmail einige Stunden, sonst Minuten. Jede E-Mail erscheint an dem Tag, an dem sie gesendet wurde.',
     },
+    ...archiveGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Öffne einen Chat und tippe auf ⋮ › Mehr › *Chat exportieren*.', 'Wähle *Medien hinzufügen* oder *Ohne Medien* und speichere die Datei.', 'Ziehe die ZIP- oder Textdatei hierher, ohne sie zu entpacken oder umzubenennen.'],
@@ -364,6 +366,8 @@ export const add: typeof import('./en-add').add = {
     'element-too-large': ['Zu groß', 'Der Datensatz überschreitet die Größengrenze'],
     'value-too-deep': ['Zu tief verschachtelt', 'Ein Wert überschreitet die Verschachtelungsgrenze'],
     'cut-off': ['Abgeschnitten', 'Die Datei endet mitten in diesem Datensatz'],
+    'attachment-damaged': ['Beschädigter Anhang', 'Die Datei ist unvollständig oder kein gültiges Base64'],
+    'xml-malformed': ['Ungültiges XML', 'Die Datei ist an dieser Stelle beschädigt'],
     'json-malformed': ['Ungültiges JSON', 'Die Datei ist an dieser Stelle beschädigt'],
   },
   showLines: 'Abgelehnte Datensätze anzeigen',

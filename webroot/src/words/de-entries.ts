@@ -40,6 +40,9 @@ export const entries: typeof import('./en-entries').entries = {
   people: 'Personen',
   toldBy: (source) => `Quelle: ${source}`,
   inFile: 'Datei',
+  tags: 'Schlagwörter',
+  attachments: 'Anhänge',
+  locked: 'Diese Notiz ist gesperrt, daher wurde nur ihr Titel importiert.',
   all: 'Alle Details',
   loading: 'Wird geladen …',
 }

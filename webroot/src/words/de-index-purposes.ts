@@ -121,6 +121,7 @@ export const purposes = {
   photo_change_pkey: 'Findet, wann sich die Fotos eines Tages zuletzt geändert haben.',
   photo_count_pkey: 'Findet die Anzahl der Fotos jedes Tages.',
   photo_embedding_pkey: 'Findet das Embedding eines Fotos.',
+  photo_listing_pkey: 'Findet die Alben eines Fotos aus iCloud.',
   photo_part_item: 'Findet ein Foto über eine ID aus der Zeit vor der Korrektur seines Datums.',
   photo_part_photo: 'Findet die Bestandteile eines Fotos.',
   photo_part_pkey: 'Findet das Foto, zu dem ein Datensatz gehört.',

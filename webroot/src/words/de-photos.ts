@@ -23,7 +23,8 @@ export const photos: typeof en = {
   favourites: 'Favoriten',
   favourite: 'Favorit',
   onThisDay: 'An diesem Tag',
-  noAlbums: 'Noch keine Alben. Erstelle eines oder importiere einen Export von Google Fotos.',
+  noAlbums: 'Noch keine Alben. Erstelle eines oder importiere einen Export von Google Fotos oder iCloud-Fotos.',
+  ambiguous: (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} ausgelassen, weil mehrere Fotos denselben Namen haben.`,
   noFavourites: 'Noch keine Favoriten. Öffne ein Foto und wähle den Stern.',
   noneOnThisDay: (date) => `In früheren Jahren gibt es vom ${date} keine Fotos.`,
 

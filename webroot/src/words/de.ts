@@ -219,6 +219,7 @@ export const de: Words = {
 
   sources: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.photos': 'Google Fotos', 'google.settings': 'Google-Konto', 'google.access': 'Google-Konto',
+    'apple.notes': 'Apple Notizen', 'icloud.photos': 'iCloud-Fotos',
     gpx: 'GPS-Tracks', kml: 'GPS-Tracks', tcx: 'GPS-Tracks', nmea: 'GPS-Tracks', geojson: 'GPS-Tracks', fit: 'Fitnessgerät',
     csv: 'CSV-Datei', media: 'Fotodatei', xmp: 'XMP-Begleitdatei', lake: 'Hier geschrieben', document: 'Dokument', mail: 'E-Mail', meta: 'Messenger oder Instagram', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
   },

@@ -1,4 +1,5 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
+import { archiveGuides } from './en-guides-archives'
 
 const is = (n: number): string => (n === 1 ? 'is' : 'are')
 
@@ -48,6 +49,7 @@ export const add = {
       ],
       about: 'Takes a few hours for Gmail and minutes otherwise. Each email appears on the day it was sent.',
     },
+    ...archiveGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Open a chat and tap ⋮ › More › *Export chat*.', 'Choose *Include media* or *Without media* and save the file.', 'Drop the ZIP or text file here without extracting or renaming it.'],
@@ -371,6 +373,8 @@ export const add = {
     'element-too-large': ['Too large', 'The record exceeds the size limit'],
     'value-too-deep': ['Nested too deeply', 'A value exceeds the nesting limit'],
     'cut-off': ['Truncated', 'The file ends in the middle of this record'],
+    'attachment-damaged': ['Damaged attachment', 'The file is incomplete or not valid Base64'],
+    'xml-malformed': ['Invalid XML', 'The file is damaged at this point'],
     'json-malformed': ['Invalid JSON', 'The file is damaged at this point'],
   } as Record<string, [name: string, meaning: string]>,
   showLines: 'Show rejected records',

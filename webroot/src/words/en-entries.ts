@@ -41,6 +41,9 @@ export const entries = {
   people: 'People',
   toldBy: (source: string) => `Source: ${source}`,
   inFile: 'File',
+  tags: 'Tags',
+  attachments: 'Attachments',
+  locked: 'This note is locked, so only its title was imported.',
   all: 'All details',
   loading: 'Loading…',
 }

@@ -22,7 +22,8 @@ export const photos = {
   favourites: 'Favourites',
   favourite: 'Favourite',
   onThisDay: 'On this day',
-  noAlbums: 'No albums yet. Create one, or import a Google Photos export.',
+  noAlbums: 'No albums yet. Create one, or import an export of Google Photos or iCloud Photos.',
+  ambiguous: (n: number) => `${plural(n, 'item')} left out because several photos have the same name.`,
   noFavourites: 'No favourites yet. Open a photo and choose the star.',
   noneOnThisDay: (date: string) => `No photos were taken on ${date} in earlier years.`,
 

@@ -215,6 +215,7 @@ export const en = {
   /** Names of sources that differ between languages, see logic/sources.ts. */
   sources: {
     'google.timeline': 'Google Timeline', 'google.activity': 'Google My Activity', 'google.photos': 'Google Photos', 'google.settings': 'Google Account', 'google.access': 'Google Account',
+    'apple.notes': 'Apple Notes', 'icloud.photos': 'iCloud Photos',
     gpx: 'GPS tracks', kml: 'GPS tracks', tcx: 'GPS tracks', nmea: 'GPS tracks', geojson: 'GPS tracks', fit: 'Fitness device',
     csv: 'CSV file', media: 'Photo file', xmp: 'XMP sidecar', lake: 'Written here', document: 'Document', mail: 'Email', meta: 'Messenger or Instagram', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
   } as Record<string, string>,

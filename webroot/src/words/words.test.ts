@@ -8,7 +8,7 @@ const SAME = [
   '*Datapunk Lake*', 'add.percent', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café', 'Café Jules', 'Chats', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Geofences', 'Google Takeout', 'GPSLogger',
   'Firefox', 'Fitbit', 'Last.fm', 'ListenBrainz', 'Netflix', 'Safari', 'Spotify', 'X (Twitter)',
   'Instagram', 'Messenger', 'Sticker', 'Telegram', 'Video', 'WhatsApp, Android', 'WhatsApp, iPhone',
-  'Dawarich', 'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'PDF', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'REM', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'Text', 'URL', 'Version', 'Yoga',
+  'Dawarich', 'Evernote', 'Outlook', 'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'PDF', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'REM', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'Text', 'URL', 'Version', 'Yoga',
 ]
 
 /** The text of each entry by its name; of a function it is the source. */
