@@ -32,6 +32,7 @@ import picocli.CommandLine.Command;
             ExportBench.class,
             MediaBench.class,
             DocumentsBench.class,
+            NotesBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

@@ -16,7 +16,11 @@ final class LongContent {
     /** The sample as a content of about this many bytes. @param name of its file */
     static byte[] of(String name, byte[] sample, int bytes) {
         if (name.endsWith(".sqlite")) {
-            return name.startsWith("imessage") ? LongHistory.addMessages(sample, bytes) : LongHistory.of(sample, bytes);
+            return switch (name) {
+                case "imessage.sqlite" -> LongHistory.addMessages(sample, bytes);
+                case "apple-notes.sqlite" -> LongHistory.addNotes(sample, bytes);
+                default -> LongHistory.of(sample, bytes);
+            };
         }
         // Each byte is one character.
         String text = new String(sample, StandardCharsets.ISO_8859_1);
@@ -83,6 +87,7 @@ final class LongContent {
         }
         String element = switch (name.substring(name.lastIndexOf('.') + 1)) {
             case "gpx" -> "trkpt";
+            case "enex" -> "note";
             case "kml" -> "Placemark";
             case "tcx" -> "Trackpoint";
             default -> "Record";

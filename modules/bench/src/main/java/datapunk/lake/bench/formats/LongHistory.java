@@ -10,10 +10,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A large history database of Chrome or Messages, and a plain query of it as the baseline. */
+/** A large history database of Chrome, Messages or Notes, and a plain query of it as the baseline. */
 final class LongHistory {
     private static final int BYTES_PER_VISIT = 50;
     private static final int BYTES_PER_MESSAGE = 200;
+    private static final int BYTES_PER_NOTE = 550;
     private static final int VISITS_PER_PAGE = 4;
 
     private LongHistory() {}
@@ -45,15 +46,31 @@ final class LongHistory {
         });
     }
 
+    /** The sample of Notes with copies of its first note, of about this many bytes. */
+    static byte[] addNotes(byte[] sample, int bytes) {
+        return onCopy(sample, (statement, file) -> {
+            statement.execute("with recursive n(i) as (select 100 union all select i + 1 from n where i < "
+                    + bytes / BYTES_PER_NOTE
+                    + ") insert into ZICCLOUDSYNCINGOBJECT (Z_PK, ZIDENTIFIER, ZTITLE1, ZFOLDER, ZCREATIONDATE3)"
+                    + " select i, 'copy-' || i, 'Note ' || i, 3, 700000000 + i * 60 from n");
+            statement.execute("insert into ZICNOTEDATA (ZNOTE, ZDATA) select Z_PK,"
+                    + " (select ZDATA from ZICNOTEDATA limit 1) from ZICCLOUDSYNCINGOBJECT where Z_PK >= 100");
+            return Files.readAllBytes(file);
+        });
+    }
+
     private static String chooseQuery(Statement statement) throws SQLException {
-        try (ResultSet table = statement.executeQuery("select 1 from sqlite_master where name = 'message'")) {
-            return table.next()
-                    ? "select * from chat_message_join j join message m on m.ROWID = j.message_id"
-                    : "select v.*, u.url, u.title from visits v join urls u on u.id = v.url";
+        try (ResultSet table =
+                statement.executeQuery("select name from sqlite_master where name in ('message', 'ZICNOTEDATA')")) {
+            return switch (table.next() ? table.getString(1) : "") {
+                case "message" -> "select * from chat_message_join j join message m on m.ROWID = j.message_id";
+                case "ZICNOTEDATA" -> "select * from ZICNOTEDATA d join ZICCLOUDSYNCINGOBJECT n on n.Z_PK = d.ZNOTE";
+                default -> "select v.*, u.url, u.title from visits v join urls u on u.id = v.url";
+            };
         }
     }
 
-    /** Reads every value of every visit or message, and returns their number. */
+    /** Reads every value of every visit, message or note, and returns their number. */
     static long read(byte[] content) {
         return onCopy(content, (statement, _) -> {
             long values = 0;
