@@ -12,7 +12,7 @@ final class EnmlText {
 
     /** Returns the text, and adds its links to the note. Checkboxes are written as {@code [x]} and {@code [ ]}. */
     static String convert(String markup, NoteBuilder note, Sink sink) {
-        Element body = Jsoup.parse(markup).body();
+        Element body = Jsoup.parse(repairNesting(markup)).body();
         for (Element element : body.getAllElements()) {
             String style = element.attr("style").replace(" ", "");
             if (element.nameIs("en-crypt")) {
@@ -33,6 +33,13 @@ final class EnmlText {
             }
         }
         return HtmlText.of(body, NoteBuilder.MAX_TEXT);
+    }
+
+    /** Evernote may write CDATA within CDATA, which XML forbids. The inner start and the outer end are then left over. */
+    private static String repairNesting(String markup) {
+        return markup.stripTrailing().endsWith("]]>")
+                ? markup.replace("<![CDATA[", "").replace("]]>", "")
+                : markup;
     }
 
     static String toCheckbox(boolean isChecked) {

@@ -95,7 +95,7 @@ final class EvernoteNote {
     }
 
     boolean isWebClip() {
-        return get("source").startsWith("web.clip") || get("source-url").startsWith("http");
+        return get("source").startsWith("web.clip");
     }
 
     /** Returns what a note keeps when it is edited: its creation time, or else its title. */

@@ -36,7 +36,7 @@ final class NotebookWriter {
             isComplete = tag.is("/en-export") || (tag.is("en-export") && tag.isEmpty());
             if (tag.is("/note")) {
                 sink.count("notes");
-                sink.reject("xml-damaged", "note", tag.position(), "This note has no start tag.");
+                sink.reject("xml-malformed", "note", tag.position(), "This note has no start tag.");
             }
             tag = tag.is("note") && !tag.isEmpty() ? writeNote(tag.position()) : scanner.nextTag();
         }

@@ -63,7 +63,10 @@ public final class NoteBuilder {
         if (file.bytes() >= 0) {
             json.putJson("bytes", Long.toString(file.bytes()));
         }
-        item.ifPresent(known -> json.put(known.kind().code(), AttributeId.format(known.id())));
+        item.ifPresent(known -> {
+            json.put(known.kind().code(), AttributeId.format(known.id()));
+            known.span().start().ifPresent(time -> json.putJson("time", Long.toString(time)));
+        });
         add(attachments, Objects.requireNonNull(json.build()));
         if (!file.path().isEmpty()) {
             add(paths, clean(file.path()));

@@ -108,9 +108,10 @@ final class EvernoteReaderTest {
                 <note><title>R&D < 3</title><content>&lt;en-note>a &amp;lt; b&lt;/en-note></content></note>
                 <note><title>Inline</title><content><en-note><div>a &lt;b><b></div></en-note></content>
                 <!-- <note> --><note><title/><content><![CDATA[<en-note></note>a]]]]><![CDATA[>b</en-note>]]></content></note>
+                <note><content><![CDATA[<en-note><![CDATA[Nested]]></en-note> ]]></content></note>
                 """));
 
-        assertEquals(List.of("R&D < 3|a < b", "Inline|a <b>", "|a]]>b"), listTexts(sink));
+        assertEquals(List.of("R&D < 3|a < b", "Inline|a <b>", "|a]]>b", "|Nested"), listTexts(sink));
         assertEquals(List.of(), sink.partial);
     }
 

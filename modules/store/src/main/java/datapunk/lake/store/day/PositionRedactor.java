@@ -34,7 +34,7 @@ public final class PositionRedactor {
 
     private static final Pattern POSITION_NAME = Pattern.compile(
             "(?i)(gps_?)?(lat|latitude|lon|lng|longitude|altitude)(E7)?|latLng|coordinates?|geo|geoData(Exif)?|geometry"
-                    + "|locationInfos|venue|inregions|inrids|b?ssid|wifi");
+                    + "|locationInfos|venue|place-name|inregions|inrids|b?ssid|wifi");
 
     /** Properties of iCalendar, which are in capitals, with the extensions of Apple and Microsoft. */
     private static final Pattern CALENDAR_PLACE =

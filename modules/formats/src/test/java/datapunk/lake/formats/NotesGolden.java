@@ -1,0 +1,61 @@
+package datapunk.lake.formats;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Public files of Apple Notes and Evernote give the values of independent readers. */
+final class NotesGolden {
+    private static final Set<String> FORMATS = Set.of("apple-notes", "evernote");
+
+    @TestFactory
+    Stream<DynamicTest> aSampleGivesWhatIsExpected() throws IOException {
+        Optional<Path> folder = FormatFixtures.folder()
+                .map(first -> first.resolveSibling(first.getFileName() + "3"))
+                .filter(Files::isDirectory);
+        Assumptions.assumeTrue(folder.isPresent(), "no fixtures");
+        return FormatFixtures.in(folder.get()).stream()
+                .filter(fixture -> FORMATS.contains(fixture.format()))
+                .map(fixture ->
+                        DynamicTest.dynamicTest(fixture.file().getFileName().toString(), () -> check(fixture)));
+    }
+
+    private static void check(FormatFixtures.Fixture fixture) {
+        CollectingSink sink = RecordingVisitor.of(fixture.file()).all();
+        List<ItemRecord> notes = sink.items(ObservationKind.NOTE);
+        Map<String, Object> expected = fixture.expected();
+
+        assertEquals(expected.get("records"), (long) notes.size());
+        assertEquals(expected.getOrDefault("deleted", 0L), sink.counted("deletedNotes"));
+        assertEquals(expected.getOrDefault("locked", 0L), sink.counted("lockedNotes"));
+        assertEquals(notes.size() + sink.counted("deletedNotes"), sink.counted("notes"));
+        assertEquals(List.of(), sink.rejects);
+        assertEquals(List.of(), sink.partial);
+        long first = notes.stream()
+                .flatMapToLong(note -> note.span().start().stream())
+                .min()
+                .orElseThrow();
+        assertEquals(expected.get("first"), Instant.ofEpochSecond(first / 1000).toString());
+        String all = sink.records.toString();
+        assertTrue(all.contains(String.valueOf(expected.get("text"))));
+        for (Object absent : (List<?>) Objects.requireNonNull(expected.get("absent"))) {
+            assertFalse(all.contains(absent.toString()), absent::toString);
+        }
+    }
+}
