@@ -63,5 +63,10 @@
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

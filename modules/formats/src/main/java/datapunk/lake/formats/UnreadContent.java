@@ -63,7 +63,7 @@ public final class UnreadContent {
                     "\u00d0\u00cf\u0011\u00e0",
                     "application/x-ole-storage",
                     "This is a Microsoft file in an unsupported format." + KEEP),
-            new MagicNumber(0, "!BDN", "application/vnd.ms-outlook", "This is an Outlook mailbox (PST)."),
+            new MagicNumber(0, "!BDN", "application/vnd.ms-outlook", "This is a data file of Outlook."),
             new MagicNumber(
                     4, "Bud1", FINDER_NOTE, "This is a .DS_Store file from the macOS Finder. It contains no data."),
             new MagicNumber(

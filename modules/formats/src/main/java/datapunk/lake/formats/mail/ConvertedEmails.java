@@ -23,9 +23,9 @@ public final class ConvertedEmails {
         mails.add(mails.read(new MailLines(email, false, position)), OptionalLong.empty());
     }
 
-    /** Returns the time that the value of a {@code Date} header states with its zone, in UTC milliseconds. */
-    public static OptionalLong parseDate(String value) {
+    /** Whether the value of a {@code Date} header states a time with its zone. */
+    public static boolean isCompleteDate(String value) {
         MailDate date = MailDate.of(value);
-        return date.hasZone() ? date.instant() : OptionalLong.empty();
+        return date.hasZone() && date.instant().isPresent();
     }
 }

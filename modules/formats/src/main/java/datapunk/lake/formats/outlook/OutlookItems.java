@@ -14,6 +14,7 @@ import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.mapi.MapiProperty;
 import datapunk.lake.formats.outlook.pst.PstFolders;
+import datapunk.lake.formats.vobject.RepeatedKeys;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
@@ -43,6 +44,7 @@ final class OutlookItems {
     private final CalendarWalk calendar = new CalendarWalk(ReadOptions.NONE, converted);
     private final IOConsumer<InputStream> cards = VcardReader.openSeries(converted);
     private final Set<String> otherClasses = new TreeSet<>();
+    private final RepeatedKeys noteKeys = new RepeatedKeys();
     private long position;
     private int damagedItems;
     private int damagedAttachments;
@@ -121,12 +123,15 @@ final class OutlookItems {
         });
         Optional<Instant> created = item.readTime(MapiProperty.CREATION_TIME, MapiProperty.SUBMIT_TIME);
         String title = item.readSubject();
-        String key =
+        String text = ItemBody.readPlain(item);
+        String searchKey =
                 HexFormat.of().formatHex(item.readBytes(MapiProperty.SEARCH_KEY).toArray());
         var record = ItemRecord.of(NOTES, ObservationKind.NOTE, position)
-                .key(key.isEmpty() ? title : key)
+                .key(
+                        searchKey,
+                        searchKey.isEmpty() ? text : noteKeys.addition(ItemRecord.key(searchKey, created), text))
                 .at(created.stream().mapToLong(Instant::toEpochMilli).findFirst());
-        sink.record(note.build(record, title, NoteBuilder.removeTitle(title, ItemBody.readPlain(item)), sink));
+        sink.record(note.build(record, title, NoteBuilder.removeTitle(title, text), sink));
     }
 
     private void noteOtherClass(String name) {

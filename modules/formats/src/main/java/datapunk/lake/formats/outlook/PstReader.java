@@ -7,6 +7,7 @@ import datapunk.lake.formats.SeekableContainerReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.formats.outlook.convert.MimeEmail;
+import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.pst.PstHeader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -40,21 +41,21 @@ public final class PstReader implements SeekableContainerReader {
 
     @Override
     public int certainty(ContentHead head) {
-        return PstHeader.hasSignature(head) && !PstHeader.isOfflineCopy(head) ? CERTAIN : 0;
+        return PstHeader.hasSignature(head) && PstHeader.findObstacle(head).isEmpty() ? CERTAIN : 0;
     }
 
     @Override
     public Optional<String> wrongExport(ContentHead head) {
-        return PstHeader.hasSignature(head) && PstHeader.isOfflineCopy(head)
-                ? Optional.of(
-                        "This is Outlook's offline copy of a mailbox (OST), which may hold only recent emails and cannot be"
-                                + " imported. Export a PST instead: in Outlook, choose File, Open & Export, Import/Export, Export to a file.")
-                : Optional.empty();
+        return PstHeader.hasSignature(head) ? PstHeader.findObstacle(head) : Optional.empty();
     }
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        LocalContent.use(content, file -> new PstImport(file, content, sink).run());
+        try {
+            LocalContent.use(content, file -> new PstImport(file, content, sink).run());
+        } catch (DamageException e) {
+            sink.partial("This Outlook mailbox cannot be read: " + e.getMessage() + ". Copy or export it again.");
+        }
     }
 
     @Override

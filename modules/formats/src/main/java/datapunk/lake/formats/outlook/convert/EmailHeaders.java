@@ -4,14 +4,10 @@ import datapunk.lake.formats.mail.ConvertedEmails;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.mapi.MapiProperty;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,8 +26,6 @@ final class EmailHeaders {
     private static final Pattern PLAIN = Pattern.compile("[ -~]*+");
     private static final DateTimeFormatter DATE = DateTimeFormatter.RFC_1123_DATE_TIME.withZone(ZoneOffset.UTC);
     private static final int HIGH_IMPORTANCE = 2;
-    /** Exchange sets the submit time when it handles an email, which can be a little after the time in the header. */
-    private static final Duration DATE_TOLERANCE = Duration.ofMinutes(1);
 
     private record Header(String name, String value) {}
 
@@ -98,17 +92,9 @@ final class EmailHeaders {
 
     /** A draft has no submit time, so it gets that of its last saving. */
     private void setDate(MapiProperties email) throws IOException {
-        OptionalLong stated = ConvertedEmails.parseDate(get("Date"));
-        Optional<Instant> submitted = email.readTime(MapiProperty.SUBMIT_TIME);
-        if (stated.isEmpty()) {
+        if (!ConvertedEmails.isCompleteDate(get("Date"))) {
             email.readTime(MapiProperty.SUBMIT_TIME, MapiProperty.DELIVERY_TIME, MapiProperty.CREATION_TIME)
                     .ifPresent(time -> set("Date", DATE.format(time)));
-        } else if (submitted.isPresent()
-                && Duration.between(Instant.ofEpochMilli(stated.getAsLong()), submitted.get())
-                                .abs()
-                                .compareTo(DATE_TOLERANCE)
-                        > 0) {
-            set("Date", DATE.format(submitted.get()));
         }
     }
 

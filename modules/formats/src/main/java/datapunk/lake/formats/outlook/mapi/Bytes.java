@@ -84,11 +84,9 @@ public final class Bytes {
                 .toList();
     }
 
-    /** Decodes the bytes up to the first NUL character. */
+    /** Decodes the bytes without NUL characters, with which some programs end a text. */
     public String decode(Charset charset) {
-        String text = new String(array, start, size, charset);
-        int end = text.indexOf(0);
-        return end < 0 ? text : text.substring(0, end);
+        return new String(array, start, size, charset).replace("\0", "");
     }
 
     /** Returns a copy. */

@@ -37,7 +37,7 @@ public final class PstFile {
     private final Blocks blocks;
     private final PageTree nodes;
 
-    /** @throws WorkspaceException if the file is encrypted, or too short to be read at all */
+    /** @throws DamageException if it has no usable header */
     public PstFile(SteadyFile file) throws IOException {
         this.header = PstHeader.read(file);
         this.blocks = new Blocks(file, header);

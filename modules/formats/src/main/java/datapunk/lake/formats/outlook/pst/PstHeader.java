@@ -1,10 +1,10 @@
 package datapunk.lake.formats.outlook.pst;
 
 import datapunk.lake.formats.ContentHead;
-import datapunk.lake.formats.WorkspaceException;
 import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.formats.outlook.mapi.Bytes;
-import java.io.IOException;
+import datapunk.lake.formats.outlook.mapi.DamageException;
+import java.util.Optional;
 
 /**
  * The start of a PST.
@@ -25,36 +25,38 @@ public record PstHeader(int width, long size, long nodeTree, long blockTree, int
         return head.byteAt(0) == '!' && head.latin1(4).equals("!BDN");
     }
 
-    /** Whether a file with the signature is the offline copy of a server's mailbox (OST). */
-    public static boolean isOfflineCopy(ContentHead head) {
-        return head.byteAt(9) == 'O' || head.byteAt(10) == LARGE_PAGE_VERSION;
-    }
-
-    /** @throws WorkspaceException if the file cannot be read at all */
-    static PstHeader read(SteadyFile file) throws IOException {
-        if (file.size() < LENGTH) {
-            throw new WorkspaceException(
-                    "This Outlook mailbox is truncated within its first bytes. Copy or export it again.");
+    /** For a file with the signature: why it cannot be read at all, in sentences for the user. */
+    public static Optional<String> findObstacle(ContentHead head) {
+        int version = head.byteAt(10);
+        if (head.byteAt(9) == 'O' || version == LARGE_PAGE_VERSION) {
+            return Optional.of(
+                    "This is Outlook's offline copy of a mailbox (OST), which may hold only recent emails and cannot be"
+                            + " imported. Export a PST instead: in Outlook, choose File, Open & Export, Import/Export, Export to a file.");
         }
-        var bytes = new Bytes(Bytes.read(file, 0, LENGTH));
-        int version = bytes.readShort(10);
-        PstHeader header = version < FIRST_WIDE_VERSION
-                ? new PstHeader(
-                        4,
-                        bytes.readNumber(168, 4),
-                        bytes.readNumber(188, 4),
-                        bytes.readNumber(196, 4),
-                        bytes.readByte(461))
-                : new PstHeader(
-                        8,
-                        bytes.readNumber(184, 8),
-                        bytes.readNumber(224, 8),
-                        bytes.readNumber(240, 8),
-                        bytes.readByte(513));
-        if (version == PROTECTED_VERSION || header.encoding() >= BlockEncoding.values().length) {
-            throw new WorkspaceException("This Outlook mailbox is encrypted with Windows Information Protection. On the"
+        byte[] header = head.upTo(LENGTH);
+        if (header.length < LENGTH) {
+            return Optional.of("This Outlook mailbox is truncated within its first bytes. Copy or export it again.");
+        }
+        if (version == PROTECTED_VERSION || (header[locateEncoding(version)] & 0xff) >= BlockEncoding.values().length) {
+            return Optional.of("This Outlook mailbox is encrypted with Windows Information Protection. On the"
                     + " computer that made it, change its file ownership to Personal, and export it again.");
         }
-        return header;
+        return Optional.empty();
+    }
+
+    private static int locateEncoding(int version) {
+        return version < FIRST_WIDE_VERSION ? 461 : 513;
+    }
+
+    static PstHeader read(SteadyFile file) throws DamageException {
+        var bytes = new Bytes(Bytes.read(file, 0, LENGTH));
+        int version = bytes.readByte(10);
+        int encoding = bytes.readByte(locateEncoding(version));
+        DamageException.require(encoding < BlockEncoding.values().length, "its encoding is unknown");
+        return version < FIRST_WIDE_VERSION
+                ? new PstHeader(
+                        4, bytes.readNumber(168, 4), bytes.readNumber(188, 4), bytes.readNumber(196, 4), encoding)
+                : new PstHeader(
+                        8, bytes.readNumber(184, 8), bytes.readNumber(224, 8), bytes.readNumber(240, 8), encoding);
     }
 }
