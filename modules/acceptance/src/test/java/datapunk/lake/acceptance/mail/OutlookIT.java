@@ -95,7 +95,7 @@ final class OutlookIT {
             assertEquals(
                     2,
                     media.http()
-                            .json("/api/mail/threads")
+                            .json("/api/mail/threads?junk=false")
                             .getJsonArray("threads")
                             .size());
 
@@ -105,7 +105,7 @@ final class OutlookIT {
 
             Files.delete(folder.resolve("a.pst"));
             assertTrue(media.http().text(findEmail(lake, "lottery")).contains("You won."));
-            assertEquals("404 media-gone", media.refusal(findEmail(lake, "lottery") + "/original"));
+            assertEquals("404 media-moved", media.refusal(findEmail(lake, "lottery") + "/original"));
         }
     }
 

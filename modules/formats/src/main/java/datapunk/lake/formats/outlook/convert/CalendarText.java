@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -70,7 +69,9 @@ public final class CalendarText {
 
     private void addAppointment() throws IOException {
         isAllDay = item.readNumber(MapiProperty.ALL_DAY) != 0;
-        zone = OutlookZone.read(item);
+        if (isAllDay || item.has(MapiProperty.RECURRENCE)) {
+            zone = OutlookZone.read(item);
+        }
         if (!addSeries()) {
             beginEvent(item.readSubject(), item.readText(MapiProperty.LOCATION), ItemBody.readPlain(item));
             addInstant("DTSTART", item.readTime(MapiProperty.START, MapiProperty.RANGE_START));
@@ -105,7 +106,7 @@ public final class CalendarText {
         beginEvent(subject, location, ItemBody.readPlain(item));
         addLocalTime("DTSTART", series.start());
         addLocalTime("DTEND", series.end());
-        addRule(recurrence, series.start());
+        addRule(recurrence, series.start().toLocalTime());
         series.deleted().forEach(time -> addLocalTime("EXDATE", time));
         addAttachmentNames();
         text.addRaw("END", "VEVENT");
@@ -161,12 +162,20 @@ public final class CalendarText {
         Bytes pattern = item.readBytes(MapiProperty.TASK_RECURRENCE);
         // Outlook keeps each completed occurrence as a task of its own.
         if (pattern.size() > 0 && status != TASK_DONE) {
-            var recurrence = new Recurrence(pattern);
-            isRuleLost = recurrence.getRule().isEmpty();
-            addRule(recurrence, LocalDate.EPOCH.atStartOfDay());
+            addTaskRule(pattern);
         }
         addAttachmentNames();
         text.addRaw("END", "VTODO");
+    }
+
+    private void addTaskRule(Bytes pattern) {
+        try {
+            var recurrence = new Recurrence(pattern);
+            isRuleLost = recurrence.getRule().isEmpty();
+            addRule(recurrence, LocalTime.MIDNIGHT);
+        } catch (DamageException _) {
+            isRuleLost = true;
+        }
     }
 
     private void begin(String component, String uid, String subject, String body) throws IOException {
@@ -209,15 +218,13 @@ public final class CalendarText {
     }
 
     /** The end of a rule is in UTC. Half a day after the last start lies before the next one, whatever the season. */
-    private void addRule(Recurrence recurrence, LocalDateTime start) {
+    private void addRule(Recurrence recurrence, LocalTime start) {
         ZoneOffset offset = zone.map(OutlookZone::winter).orElse(ZoneOffset.UTC);
         String until = recurrence
                 .getLastDay()
                 .map(day -> isAllDay
                         ? VobjectText.format(day)
-                        : VobjectText.format(day.atTime(start.toLocalTime())
-                                        .plusHours(12)
-                                        .minusSeconds(offset.getTotalSeconds()))
+                        : VobjectText.format(day.atTime(start).plusHours(12).minusSeconds(offset.getTotalSeconds()))
                                 + "Z")
                 .map(end -> ";UNTIL=" + end)
                 .orElse("");

@@ -70,7 +70,7 @@ public final class CompoundFile {
     /** Whether a file starts like a compound file. */
     public static boolean hasSignature(ContentHead head) {
         return head.byteAt(0) == 0xd0
-                && IntStream.range(0, 8).allMatch(i -> head.byteAt(i) == ((SIGNATURE >>> 8 * i) & 0xff));
+                && IntStream.range(0, 8).allMatch(i -> head.byteAt(i) == ((SIGNATURE >>> (8 * i)) & 0xff));
     }
 
     /** Returns the name of the first entry after the root, or nothing if it lies beyond the head. */

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.outlook.pst;
 
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Undoes the encoding of data blocks, which Outlook calls encryption although it has no secret key. The tables are those
@@ -33,6 +34,17 @@ enum BlockEncoding {
         for (int i = 0; i < FORWARD.length; i++) {
             BACKWARD[FORWARD[i] & 0xff] = (byte) i;
         }
+    }
+
+    /** Finds an encoding by its number in the header. */
+    static Optional<BlockEncoding> find(int number) {
+        return Optional.ofNullable(
+                switch (number) {
+                    case 0 -> NONE;
+                    case 1 -> PERMUTE;
+                    case 2 -> CYCLIC;
+                    default -> null;
+                });
     }
 
     /** Decodes the start of an array in place. */

@@ -40,7 +40,7 @@ final class Blocks {
         this.file = file;
         this.fileSize = file.size();
         this.width = header.width();
-        this.encoding = BlockEncoding.values()[header.encoding()];
+        this.encoding = header.encoding();
         this.tree = new PageTree(file, width, PageTree.BLOCKS, header.blockTree());
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param nodeTree the offset of the root page that leads from nodes to blocks
  * @param blockTree the offset of the root page that leads from blocks to offsets
  */
-public record PstHeader(int width, long size, long nodeTree, long blockTree, int encoding) {
+public record PstHeader(int width, long size, long nodeTree, long blockTree, BlockEncoding encoding) {
     private static final int LENGTH = 514;
     private static final int FIRST_WIDE_VERSION = 21;
     private static final int LARGE_PAGE_VERSION = 36;
@@ -37,7 +37,8 @@ public record PstHeader(int width, long size, long nodeTree, long blockTree, int
         if (header.length < LENGTH) {
             return Optional.of("This Outlook mailbox is truncated within its first bytes. Copy or export it again.");
         }
-        if (version == PROTECTED_VERSION || (header[locateEncoding(version)] & 0xff) >= BlockEncoding.values().length) {
+        if (version == PROTECTED_VERSION
+                || BlockEncoding.find(header[locateEncoding(version)]).isEmpty()) {
             return Optional.of("This Outlook mailbox is encrypted with Windows Information Protection. On the"
                     + " computer that made it, change its file ownership to Personal, and export it again.");
         }
@@ -51,8 +52,8 @@ public record PstHeader(int width, long size, long nodeTree, long blockTree, int
     static PstHeader read(SteadyFile file) throws DamageException {
         var bytes = new Bytes(Bytes.read(file, 0, LENGTH));
         int version = bytes.readByte(10);
-        int encoding = bytes.readByte(locateEncoding(version));
-        DamageException.require(encoding < BlockEncoding.values().length, "its encoding is unknown");
+        BlockEncoding encoding = BlockEncoding.find(bytes.readByte(locateEncoding(version)))
+                .orElseThrow(() -> new DamageException("its encoding is unknown"));
         return version < FIRST_WIDE_VERSION
                 ? new PstHeader(
                         4, bytes.readNumber(168, 4), bytes.readNumber(188, 4), bytes.readNumber(196, 4), encoding)

@@ -26,7 +26,7 @@ final class BlockEncodingTest {
 
             @Override
             public int getEncoding() {
-                return BlockEncoding.CYCLIC.ordinal();
+                return 2;
             }
         };
         try (var mailbox = new PstWriter(file, filter)) {
