@@ -15,7 +15,6 @@ import datapunk.lake.formats.outlook.pst.PstFolders;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -66,11 +65,12 @@ public final class MsgReader implements SeekableContainerReader {
         LocalContent.use(content, file -> {
             var items = new OutlookItems(sink);
             sink.count("items");
-            items.add(() -> MsgObject.open(new CompoundFile(file)), PstFolders.Folder.UNKNOWN, 0);
-            List<String> damage = items.finish();
-            if (!damage.isEmpty()) {
-                sink.partial("This Outlook item is truncated or damaged. " + String.join(" ", damage)
-                        + " Save it from Outlook again.");
+            try {
+                items.add(MsgObject.open(new CompoundFile(file)), PstFolders.Folder.UNKNOWN, 0);
+                items.finish().ifPresent(sink::assumed);
+            } catch (DamageException e) {
+                sink.partial("This Outlook item is truncated or damaged: " + e.getMessage()
+                        + ". Save it from Outlook again.");
             }
         });
     }

@@ -22,21 +22,20 @@ import datapunk.lake.model.SourceRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.commons.io.function.IOConsumer;
-import org.apache.commons.io.function.IOSupplier;
 
 /** Makes the records of the items in one file, and reports what it leaves out. */
 final class OutlookItems {
+    /** The most characters that describe a rejected item. */
+    static final int MAX_FRAGMENT = 150;
+
     private static final Feed NOTES = new Feed("outlook", Feed.Precision.SECOND, false);
     private static final int MAX_NAMED_CLASSES = 20;
-    private static final int MAX_FRAGMENT = 300;
 
     private final Sink sink;
     private final ConvertedSink converted = new ConvertedSink();
@@ -46,26 +45,20 @@ final class OutlookItems {
     private final Set<String> otherClasses = new TreeSet<>();
     private final RepeatedKeys noteKeys = new RepeatedKeys();
     private long position;
-    private int damagedItems;
     private int damagedAttachments;
 
     OutlookItems(Sink sink) {
         this.sink = sink;
     }
 
-    /** Adds an item, or rejects it if it is damaged. The position is its byte offset. */
-    void add(IOSupplier<MapiProperties> source, PstFolders.Folder folder, long position) throws IOException {
+    /**
+     * Adds the records of an item at this byte offset.
+     *
+     * @throws DamageException before any record of it
+     */
+    void add(MapiProperties item, PstFolders.Folder folder, long position) throws IOException {
         this.position = position;
-        String description = String.join("/", folder.path());
-        try {
-            MapiProperties item = source.get();
-            description = (description.isEmpty() ? "" : description + ": ") + item.readSubject();
-            sink.count(convert(item, folder));
-        } catch (DamageException e) {
-            damagedItems++;
-            sink.count("damaged_items");
-            reject("message-damaged", e.getMessage() + (description.isEmpty() ? "" : " (" + description + ")"));
-        }
+        sink.count(convert(item, folder));
     }
 
     /** Returns the name under which the report counts the item. */
@@ -92,7 +85,8 @@ final class OutlookItems {
         emails.add(email.open(), position);
         for (String attachment : email.getDamagedAttachments()) {
             damagedAttachments++;
-            reject("file-damaged", attachment + " (" + item.readSubject() + ")");
+            sink.reject(
+                    "file-damaged", "", position, shorten(attachment + " (" + item.readSubject() + ")", MAX_FRAGMENT));
         }
         if (email.countAttachmentsWithoutFile() > 0) {
             sink.count("attachments_without_file", email.countAttachmentsWithoutFile());
@@ -140,10 +134,6 @@ final class OutlookItems {
         }
     }
 
-    private void reject(String reason, String fragment) {
-        sink.reject(reason, "", position, shorten(fragment, MAX_FRAGMENT));
-    }
-
     static String shorten(String text, int max) {
         return text.codePoints()
                 .limit(max)
@@ -151,22 +141,17 @@ final class OutlookItems {
                 .toString();
     }
 
-    /** Reports the classes that were left out, and returns a sentence for each kind of damage. */
-    List<String> finish() {
+    /** Reports the classes that were left out, and returns a sentence if attachments were. */
+    Optional<String> finish() {
         if (!otherClasses.isEmpty()) {
             sink.assumed("Items of these classes were left out: " + String.join(", ", otherClasses) + ".");
         }
-        List<String> sentences = new ArrayList<>();
-        if (damagedItems > 0) {
-            sentences.add(String.format(Locale.ROOT, "Items that could not be read: %,d.", damagedItems));
-        }
-        if (damagedAttachments > 0) {
-            sentences.add(String.format(
-                    Locale.ROOT,
-                    "Attachments that could not be read, and are missing from their emails: %,d.",
-                    damagedAttachments));
-        }
-        return sentences;
+        return Optional.of(damagedAttachments)
+                .filter(count -> count > 0)
+                .map(count -> String.format(
+                        Locale.ROOT,
+                        "Attachments that are truncated or damaged, and are missing from their emails: %,d.",
+                        count));
     }
 
     /** Gives records their place in the Outlook file, and drops the counts of a format that the user never had. */
@@ -200,9 +185,10 @@ final class OutlookItems {
             sink.partial(why);
         }
 
+        /** Outlook's readers have no options, so the advice to use one is left out. */
         @Override
         public void assumed(String sentence) {
-            sink.assumed(sentence);
+            sink.assumed(sentence.replaceFirst(" Use --.*", ""));
         }
     }
 }

@@ -3,6 +3,8 @@ package datapunk.lake.formats.outlook;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.outlook.mapi.DamageException;
+import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.pst.PstFile;
 import datapunk.lake.formats.outlook.pst.PstFolders;
 import java.io.IOException;
@@ -25,6 +27,7 @@ final class PstImport {
     private final Map<Integer, Integer> itemsByFolder = new TreeMap<>();
     private long itemCount;
     private long itemsRead;
+    private long damagedItems;
     private long progressBytes;
 
     PstImport(SteadyFile bytes, Content content, Sink sink) throws IOException {
@@ -41,7 +44,11 @@ final class PstImport {
             itemCount += entry.isFolder() ? 0 : 1;
         });
         mailbox.visitItems(this::read);
-        List<String> damage = new ArrayList<>(items.finish());
+        List<String> damage = new ArrayList<>();
+        if (damagedItems > 0) {
+            damage.add(String.format(Locale.ROOT, "Items that could not be read: %,d.", damagedItems));
+        }
+        items.finish().ifPresent(damage::add);
         damage.addAll(checkFolders());
         if (damagedPages > 0) {
             damage.add("A part of its index cannot be read, so folders and items may be missing.");
@@ -66,11 +73,29 @@ final class PstImport {
         PstFolders.Folder folder = mailbox.getFolder(entry.parent());
         sink.count("items");
         if (folder.isInMailbox()) {
-            items.add(() -> mailbox.open(entry), folder, entry.position().getAsLong());
+            addOrReject(entry, folder);
         } else {
             sink.count("items_outside_mailbox");
         }
         reportProgress();
+    }
+
+    private void addOrReject(PstFile.Entry entry, PstFolders.Folder folder) throws IOException {
+        long position = entry.position().getAsLong();
+        String description = String.join("/", folder.path());
+        try {
+            MapiProperties item = mailbox.open(entry);
+            description += ": " + item.readSubject();
+            items.add(item, folder, position);
+        } catch (DamageException e) {
+            damagedItems++;
+            sink.count("damaged_items");
+            sink.reject(
+                    "message-damaged",
+                    "",
+                    position,
+                    OutlookItems.shorten(e.getMessage() + " (" + description + ")", OutlookItems.MAX_FRAGMENT));
+        }
     }
 
     /** An import measures progress, and notices that it was cancelled, by the stream of its file. So this one keeps pace. */

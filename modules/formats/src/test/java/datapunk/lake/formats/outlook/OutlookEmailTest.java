@@ -154,6 +154,15 @@ final class OutlookEmailTest {
     }
 
     @Test
+    void aPictureCanBeFoundByItsIdOrElseItsName() throws IOException {
+        String email = convert(OutlookItem.create("IPM.Note", "")
+                .attach("1.jpg", new byte[1])
+                .attach(new OutlookItem().text(0x3712, "logo@x").bytes(0x3701, new byte[1])));
+
+        assertTrue(email.contains("\nContent-Location: 1.jpg\r\n") && email.contains("\nContent-ID: <logo@x>\r\n"));
+    }
+
+    @Test
     void aSignedEmailIsUnwrappedAndALinkIsCounted() {
         byte[] signed = "Content-Type: multipart/signed; boundary=s\r\n\r\n--s\r\n\r\nSigned text\r\n--s--\r\n"
                 .getBytes(StandardCharsets.UTF_8);

@@ -150,13 +150,20 @@ public final class MimeEmail {
             attachmentsWithoutFile++;
         } else {
             check(content);
-            String id = EmailHeaders.removeControls(file.readText(MapiProperty.ATTACHMENT_CONTENT_ID))
-                    .replaceAll("[<>]", "");
             add(delimiter + "Content-Type: " + findMediaType(file, name) + "\r\n" + writeDisposition(name)
-                    + (id.isEmpty() ? "" : "Content-ID: <" + id + ">\r\n")
-                    + "Content-Transfer-Encoding: base64\r\n\r\n");
+                    + writeReference(file, name) + "Content-Transfer-Encoding: base64\r\n\r\n");
             pieces.add(() -> encodeAsBase64(content.content().get()));
         }
+    }
+
+    /** HTML refers to a picture by its ID, or in old emails by its location or its name. */
+    private static String writeReference(MapiProperties file, String name) throws IOException {
+        String id = file.readText(MapiProperty.ATTACHMENT_CONTENT_ID).replaceAll("[<>]", "");
+        String location = file.readText(MapiProperty.ATTACHMENT_LOCATION);
+        String header = id.isEmpty()
+                ? "Content-Location: " + (location.isEmpty() ? name : location)
+                : "Content-ID: <" + id + ">";
+        return EmailHeaders.removeControls(header) + "\r\n";
     }
 
     private static void check(MapiValue content) throws IOException {

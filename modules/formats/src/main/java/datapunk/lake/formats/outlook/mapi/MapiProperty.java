@@ -57,6 +57,7 @@ public enum MapiProperty {
     ATTACHMENT_NAME(0x3707),
     ATTACHMENT_MEDIA_TYPE(0x370e),
     ATTACHMENT_CONTENT_ID(0x3712),
+    ATTACHMENT_LOCATION(0x3713),
     EXCEPTION_START(0x7ffb),
 
     // Appointments
