@@ -32,7 +32,7 @@ final class EnexScanner {
     private final InputStream in;
     private final TextDecoder decoder;
     private final byte[] buffer = new byte[BUFFER];
-    private final byte[] decoded = new byte[BUFFER];
+    private final byte[] decoded = new byte[2 * BUFFER];
     private int at;
     private int limit;
     private long consumed;
@@ -154,8 +154,8 @@ final class EnexScanner {
         boolean isValid = true;
         int bits = 0;
         int count = 0;
+        int length = 0;
         while (peek() != END && (buffer[at] != '<' || isAt(CDATA))) {
-            int length = 0;
             for (; at < limit; at++) {
                 int digit = BASE64[buffer[at] & 0xff];
                 if (digit >= 0) {
@@ -165,13 +165,18 @@ final class EnexScanner {
                         count -= Byte.SIZE;
                         decoded[length++] = (byte) (bits >> count);
                     }
-                } else if (buffer[at] != '\n') {
+                } else if (buffer[at] != '\n' && buffer[at] != '\r') {
                     break;
                 }
             }
-            out.write(decoded, 0, length);
+            // Writing to disk checks the free space, which is too slow for each line.
+            if (length >= BUFFER) {
+                out.write(decoded, 0, length);
+                length = 0;
+            }
             isValid &= at == limit || skipFiller();
         }
+        out.write(decoded, 0, length);
         return isValid;
     }
 
