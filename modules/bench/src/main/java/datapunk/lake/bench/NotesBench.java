@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.large.EvernoteNotebook;
 import datapunk.lake.bench.process.Cpu;
+import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.testkit.FileTree;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class NotesBench extends ServerBench {
     private static final long MEGABYTE = 1_000_000;
+    private static final int POLL_MILLIS = 200;
 
     @Option(names = "--megabytes", defaultValue = "2000", description = "Size of the file (${DEFAULT-VALUE}).")
     private int megabytes;
@@ -53,11 +55,31 @@ final class NotesBench extends ServerBench {
                 throw new IOException("The import did not store " + records + " records: " + ledger);
             }
             put(prefix + "import_s", (System.nanoTime() - start) / 1e9);
-            lake.awaitDerived(lake.key());
+            awaitAttachments(lake);
             put(prefix + "with_attachments_s", (System.nanoTime() - start) / 1e9);
             put(prefix + "peak_rss_mb", Cpu.peakMegabytes(lake.pid()));
         }
         FileTree.delete(own);
+    }
+
+    /** Confirms the copy of the attachments, which waits above 1 GB, and checks that one of them can be opened. */
+    private static void awaitAttachments(LakeProcess lake) throws IOException, InterruptedException {
+        lake.awaitDerived(lake.key());
+        lake.post("/api/media/copy", new JsonObject());
+        while (readCopyState(lake).equals("running")) {
+            lake.pause(POLL_MILLIS);
+        }
+        if (!readCopyState(lake).equals("none")) {
+            throw new IOException("The attachments were not copied: " + readCopyState(lake));
+        }
+        JsonObject document = lake.json("/api/documents?limit=1", lake.key())
+                .getJsonArray("documents")
+                .getJsonObject(0);
+        lake.get("/api/documents/" + document.getString("id") + "/original", lake.key());
+    }
+
+    private static String readCopyState(LakeProcess lake) throws IOException, InterruptedException {
+        return lake.json("/api/media/status", lake.key()).getJsonObject("copy").getString("state");
     }
 
     /** The parser only passes over the file. It decodes no attachment and stores nothing. */

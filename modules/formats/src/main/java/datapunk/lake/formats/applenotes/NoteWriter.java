@@ -54,7 +54,7 @@ final class NoteWriter {
         List<NoteObject> folders = store.listFolders(note);
         String id = note.getText("ZIDENTIFIER");
         if (id.isEmpty() && note.rowId() != 0) {
-            sink.reject("id-missing", "ZIDENTIFIER", 0, "Row " + note.rowId() + " is missing or damaged.");
+            sink.reject("row-unreadable", "ZIDENTIFIER", 0, "Row " + note.rowId() + " is missing or damaged.");
         } else if (isDeleted(note) || folders.stream().anyMatch(NoteWriter::isDeleted)) {
             sink.count("deletedNotes");
         } else if (note.findTime("ZCREATIONDATE").isEmpty()
