@@ -23,19 +23,22 @@ record NoteDetails(String title, long created, long modified, boolean isPinned, 
 
     /** Reads the current row; empty if it has no time. Commas in a title without quotation marks shift its cells. */
     static Optional<NoteDetails> of(CsvTable table) {
+        int title = table.column("Title");
         int column = table.column(CREATED);
         int shift = 0;
         while (column + shift < table.size() && parse(table.get(column + shift)).isEmpty()) {
             shift++;
         }
         OptionalLong created = parse(table.get(column + shift));
-        if (column < 1
+        if (title < 0
+                || column < 0
+                || title + shift >= table.size()
                 || created.isEmpty()
                 || (shift > 0 && table.size() <= table.columns().size())) {
             return Optional.empty();
         }
         return Optional.of(new NoteDetails(
-                String.join(", ", table.cells().subList(0, 1 + shift)),
+                String.join(", ", table.cells().subList(title, title + 1 + shift)),
                 created.getAsLong(),
                 parse(get(table, "Modified On", shift)).orElse(created.getAsLong()),
                 get(table, "Pinned", shift).equalsIgnoreCase("yes"),

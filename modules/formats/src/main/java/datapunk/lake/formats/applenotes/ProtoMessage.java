@@ -1,6 +1,5 @@
 package datapunk.lake.formats.applenotes;
 
-import datapunk.lake.formats.notes.NoteBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +17,7 @@ final class ProtoMessage {
     /** Most bytes of a message, packed or unpacked. */
     static final int MAX_BYTES = 16 << 20;
 
+    private static final int MAX_VALUES = 300_000;
     private static final int VARINT = 0;
     private static final int FIXED_64 = 1;
     private static final int DELIMITED = 2;
@@ -57,7 +57,7 @@ final class ProtoMessage {
         List<ProtoMessage> values = new ArrayList<>();
         ByteBuffer in = bytes.duplicate();
         while (seek(in, field, DELIMITED)) {
-            if (values.size() == NoteBuilder.MAX_TEXT) {
+            if (values.size() == MAX_VALUES) {
                 throw new DataFormatException("A field has too many values.");
             }
             values.add(new ProtoMessage(take(in, readVarint(in))));

@@ -8,11 +8,14 @@ import org.jsoup.nodes.Element;
 
 /** Turns the content of a note, which is XHTML with a few elements of Evernote's own, into plain text. */
 final class EnmlText {
+    /** Each tag becomes a node in memory. */
+    private static final int MAX_TAGS = 200_000;
+
     private EnmlText() {}
 
     /** Returns the text, and adds its links to the note. Checkboxes are written as {@code [x]} and {@code [ ]}. */
     static String convert(String markup, NoteBuilder note, Sink sink) {
-        Element body = Jsoup.parse(repairNesting(markup)).body();
+        Element body = Jsoup.parse(limitTags(repairNesting(markup), note)).body();
         for (Element element : body.getAllElements()) {
             String style = element.attr("style").replace(" ", "");
             if (element.nameIs("en-crypt")) {
@@ -40,6 +43,17 @@ final class EnmlText {
         return markup.stripTrailing().endsWith("]]>")
                 ? markup.replace("<![CDATA[", "").replace("]]>", "")
                 : markup;
+    }
+
+    private static String limitTags(String markup, NoteBuilder note) {
+        int tags = 0;
+        for (int at = markup.indexOf('<'); at >= 0; at = markup.indexOf('<', at + 1)) {
+            if (++tags > MAX_TAGS) {
+                note.markCut();
+                return markup.substring(0, at);
+            }
+        }
+        return markup;
     }
 
     static String toCheckbox(boolean isChecked) {

@@ -116,6 +116,15 @@ final class EvernoteReaderTest {
     }
 
     @Test
+    void tooMuchTextOrMarkupIsCutAndReported() {
+        CollectingSink sink = read(wrap("<note><content><![CDATA[" + "a".repeat(7 << 20) + "]]></content></note>"
+                + "<note><content><![CDATA[First" + "<br>".repeat(200_001) + "Last]]></content></note>"));
+
+        assertEquals(List.of("|" + "a".repeat(1_000_000), "|First"), listTexts(sink));
+        assertEquals(2, sink.counted("texts_cut"));
+    }
+
+    @Test
     void noEntityIsResolved() {
         CollectingSink sink = read(
                 TestArchives.text(
