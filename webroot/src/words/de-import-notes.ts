@@ -131,6 +131,8 @@ const SENTENCES: Record<string, string> = {
   'Photos that are hidden or deleted in iCloud are stored, but not shown': 'Fotos, die in iCloud ausgeblendet oder gelöscht sind, werden gespeichert, aber nicht angezeigt',
 
   // Outlook
+  'Emails in an archive of Outlook for Mac (OLM) cannot be read': 'E-Mails in einem Archiv von Outlook für Mac (OLM) lassen sich nicht lesen',
+  'Connect the account, or export a PST': 'Verbinde das Konto, oder exportiere eine PST-Datei',
   'This Outlook mailbox is truncated: it has # of # bytes': 'Dieses Outlook-Postfach ist abgeschnitten: Es hat $1 von $2 Bytes',
   'Items that could not be read: #': 'Unlesbare Elemente: $1',
   'Folders lack items: *': 'In Ordnern fehlen Elemente: $1',

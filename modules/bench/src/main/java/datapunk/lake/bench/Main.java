@@ -33,6 +33,7 @@ import picocli.CommandLine.Command;
             MediaBench.class,
             DocumentsBench.class,
             NotesBench.class,
+            OutlookBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

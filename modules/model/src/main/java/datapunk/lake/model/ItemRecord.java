@@ -49,6 +49,11 @@ public record ItemRecord(
         return text.toString();
     }
 
+    /** The same item at another byte offset, for a reader that has another reader parse a part of its file. */
+    public ItemRecord withPosition(long offset) {
+        return new ItemRecord(feed, kind, span, shape, key, texts, attributes, parent, offset);
+    }
+
     /** The {@link Item#id} that this record gets. */
     public UUID id() {
         return id(feed, key);

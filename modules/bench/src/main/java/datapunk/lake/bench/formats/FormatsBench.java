@@ -35,7 +35,7 @@ public final class FormatsBench implements Callable<Integer> {
 
     private static final double NOTABLE = 0.97;
     private static final double GOAL = 0.5;
-    /** Formats with a small file for each record: what they cost is opening the file. */
+    /** Formats with a small file for each record, which cost what opening the file does, or with a benchmark of their own. */
     private static final Set<String> SMALL = Set.of(
             "document",
             "eml",
@@ -43,6 +43,8 @@ public final class FormatsBench implements Callable<Integer> {
             "google-keep",
             "google-photos-sidecar",
             "google-settings",
+            "outlook-msg",
+            "outlook-pst",
             "photo",
             "sound",
             "video");

@@ -53,16 +53,7 @@ final class AttachedItems implements Sink {
     public void record(SourceRecord record) {
         if (record instanceof ItemRecord item) {
             first = first.or(() -> Optional.of(item));
-            sink.record(new ItemRecord(
-                    item.feed(),
-                    item.kind(),
-                    item.span(),
-                    item.shape(),
-                    item.key(),
-                    item.texts(),
-                    item.attributes(),
-                    item.parent(),
-                    position + item.position()));
+            sink.record(item.withPosition(position + item.position()));
         }
     }
 

@@ -1,9 +1,8 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.ReadOptions;
-import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.SilentSink;
 import datapunk.lake.formats.text.TextDecoder;
-import datapunk.lake.model.SourceRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The structure of one email, for display. It is parsed as in an import, and contents are read on demand. */
 public final class MimeMessage {
-    private static final TextDecoder DECODER = new TextDecoder(ReadOptions.NONE, new Unreported());
+    private static final TextDecoder DECODER = new TextDecoder(ReadOptions.NONE, new SilentSink());
 
     private final MailBytes bytes;
     private final Message message;
@@ -84,20 +83,5 @@ public final class MimeMessage {
     /** The email as an {@code .eml} file. */
     public InputStream open() throws IOException {
         return bytes.openUnquoted(message.position(), end);
-    }
-
-    /** The import has already reported any guesses. */
-    private static final class Unreported implements Sink {
-        @Override
-        public void record(SourceRecord record) {}
-
-        @Override
-        public void count(String name, long count) {}
-
-        @Override
-        public void reject(String reason, String field, long position, String fragment) {}
-
-        @Override
-        public void partial(String why) {}
     }
 }

@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 
 /** What the path of a media file says: where its relatives are, and whether it is a thumbnail or in a recycle bin. */
 public final class MediaFolders {
-    /** Of Synology, QNAP, Android, desktops, Lightroom, Capture One, Apple Photos, iTunes, WD and PhotoPrism. */
+    /** Of Synology, QNAP, Android, desktops, Lightroom, Capture One, Apple Photos and Notes, iTunes, WD and PhotoPrism. */
     private static final Pattern CACHE = Pattern.compile("(?i)(?:^|/)(?:@eaDir|\\.?@__thumb|\\.thumbnails|\\.thumbs"
             + "|\\.thumbcache[^/]*|\\.sh_thumbnails|\\.cache/thumbnails|[^/]+\\.lrdata|CaptureOne/Cache"
             + "|[^/]+\\.(?:photos|photo|ap)library/(?:resources/(?:derivatives|proxies|caches)|Thumbnails|Previews)"
+            + "|Accounts/[^/]+/Previews|group\\.com\\.apple\\.notes/Thumbnails"
             + "|iPod Photo Cache|\\.wdmc|(?:\\.photoprism|storage)/cache/thumbnails)/");
 
     /** Of Synology, QNAP, Windows, macOS, Linux, digiKam, iCloud and Android. A folder named "Trash" may be an album. */

@@ -159,16 +159,7 @@ final class OutlookItems {
         @Override
         public void record(SourceRecord record) {
             if (record instanceof ItemRecord item) {
-                sink.record(new ItemRecord(
-                        item.feed(),
-                        item.kind(),
-                        item.span(),
-                        item.shape(),
-                        item.key(),
-                        item.texts(),
-                        item.attributes(),
-                        item.parent(),
-                        position));
+                sink.record(item.withPosition(position));
             }
         }
 

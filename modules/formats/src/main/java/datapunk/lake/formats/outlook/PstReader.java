@@ -46,6 +46,10 @@ public final class PstReader implements SeekableContainerReader {
 
     @Override
     public Optional<String> wrongExport(ContentHead head) {
+        if (head.startsWith('<') && head.text().contains("<OPFMessage")) {
+            return Optional.of(
+                    "Emails in an archive of Outlook for Mac (OLM) cannot be read. Connect the account, or export a PST.");
+        }
         return PstHeader.hasSignature(head) ? PstHeader.findObstacle(head) : Optional.empty();
     }
 

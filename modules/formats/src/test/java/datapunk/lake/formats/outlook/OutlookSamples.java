@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Items of every kind, and ways to read them. */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 final class OutlookSamples {
     static final int WEEKLY = 0x200b;
 

@@ -218,6 +218,8 @@ final class PstReaderTest {
         for (int length : new int[] {20, 600, intact.length / 2, intact.length - 1}) {
             assertTrue(describe(Arrays.copyOf(intact, length)).contains("is truncated"));
         }
+        assertTrue(describe("<emails><email><OPFMessageCopySubject>".getBytes(StandardCharsets.UTF_8))
+                .contains("(OLM)"));
         assertTrue(describe(encrypted).contains("encrypted with Windows Information Protection"));
         assertTrue(describe(offline).contains("(OST)") && describe(offline).contains("Export a PST"));
     }

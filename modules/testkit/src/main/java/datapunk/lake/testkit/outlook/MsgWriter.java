@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an item of up to 6 MB as a MSG file. The entries of a storage are a list, which is a valid but unbalanced tree. */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 public final class MsgWriter {
     private static final int SECTOR = 512;
     private static final int END = -2;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The properties, recipients and attachments of an item. Properties have their numbers from MS-OXPROPS. */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 public final class OutlookItem {
     static final int BINARY = 0x102;
     static final int OBJECT = 0x0d;

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /** Writes the blocks of a PST as they come, and then its two indexes and its header. It has no allocation maps. */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 final class PstBlocks implements Closeable {
     static final int MAX_BLOCK = 8176;
 

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * Writes a PST of any size in the format of Outlook 2003 and later. It has what readers need, but not the folders' tables
  * that Outlook itself would ask for.
  */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 public final class PstWriter implements Closeable {
     private static final int ROOT = 0x122;
     private static final int TOP = 0x8022;

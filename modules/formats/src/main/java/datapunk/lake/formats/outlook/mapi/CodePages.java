@@ -6,12 +6,17 @@ import java.util.Optional;
 
 /** Finds the charsets that Windows means by the numbers of code pages and locales. */
 final class CodePages {
-    static final int WESTERN = 1252;
-    static final int UTF_8 = 65001;
+    private static final int WESTERN = 1252;
+    private static final int ASCII = 20127;
+    private static final int UTF_8 = 65001;
 
     private CodePages() {}
 
+    /** Looking for an unknown charset is slow, so the numbers for "none" and for ASCII are answered at once. */
     static Optional<Charset> findCharset(int codePage) {
+        if (codePage == 0 || codePage == ASCII) {
+            return Optional.empty();
+        }
         return Charsets.forLabel(
                 switch (codePage) {
                     case UTF_8 -> "utf-8";
