@@ -251,7 +251,7 @@ enum PlainParser {
             case "json", "geojson" -> Optional.of(JSON);
             case "js" -> Optional.of(JSON_AFTER_NAME);
             case "rec" -> Optional.of(JSON_AFTER_TABS);
-            case "xml", "gpx", "kml", "tcx" -> Optional.of(XML);
+            case "xml", "gpx", "kml", "tcx", "enex" -> Optional.of(XML);
             case "html" -> Optional.of(HTML);
             case "csv" -> Optional.of(TABLE);
             case "ics" -> Optional.of(CALENDAR);
