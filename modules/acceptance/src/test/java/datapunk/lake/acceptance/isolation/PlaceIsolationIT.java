@@ -50,6 +50,7 @@ class PlaceIsolationIT {
             "apple.health measure",
             "apple.health sleep",
             "apple.health workout",
+            "evernote note",
             "facebook post",
             "fit workout",
             "google.chat chat",

@@ -65,8 +65,8 @@ final class LocalContent {
 
     private static WorkspaceException explain(IOException e) {
         return new WorkspaceException(
-                "An Outlook file in an archive needs a temporary copy, which could not be made: " + e.getMessage()
-                        + " Extract the file and import it again.",
+                "An Outlook file in an archive needs a temporary copy, which could not be made. Extract the file and import it again. "
+                        + e.getMessage(),
                 e);
     }
 }
