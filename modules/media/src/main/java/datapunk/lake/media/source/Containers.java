@@ -15,17 +15,11 @@ import java.util.Optional;
 
 /** Recognises the files that hold emails or attachments in a form of their own, such as Outlook's mailboxes. */
 final class Containers {
-    private static final int COMPOUND_FILE_START = 0xd0;
     private static final FormatReaders READERS = new FormatReaders(FormatReaders.standard().all().stream()
             .filter(ContainerReader.class::isInstance)
             .toList());
 
     private Containers() {}
-
-    /** Whether the first bytes of a file leave it open. This spares reading more of each photo and video. */
-    static boolean mayBeContainer(ContentHead start) {
-        return start.startsWith('<') || start.startsWith('!') || start.byteAt(0) == COMPOUND_FILE_START;
-    }
 
     static Optional<ContainerReader> findReader(ContentHead head) {
         return READERS.find(head).map(ContainerReader.class::cast);
@@ -45,6 +39,15 @@ final class Containers {
                 throw new EOFException("the file has another format now");
             }
             return new FilterInputStream(reader.open(container, name)) {
+                @Override
+                public int read(byte[] target, int offset, int length) throws IOException {
+                    try {
+                        return in.read(target, offset, length);
+                    } catch (IOError e) {
+                        throw new IOException(e.getCause());
+                    }
+                }
+
                 @Override
                 public void close() throws IOException {
                     container.close();

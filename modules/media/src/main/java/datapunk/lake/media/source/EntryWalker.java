@@ -2,13 +2,13 @@ package datapunk.lake.media.source;
 
 import datapunk.lake.formats.ContainerReader;
 import datapunk.lake.formats.Content;
-import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.PeekableInputStream;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.SeekableContainerReader;
 import datapunk.lake.formats.TemporaryFolders;
 import datapunk.lake.formats.Workspace;
+import datapunk.lake.formats.WorkspaceException;
 import datapunk.lake.formats.ZippedDocument;
 import datapunk.lake.formats.archive.ArchiveLimits;
 import datapunk.lake.formats.archive.EntryVisitor;
@@ -18,6 +18,7 @@ import datapunk.lake.formats.archive.StreamUnpacker;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
 import datapunk.lake.formats.archive.ZipPart;
+import datapunk.lake.objects.Scratch;
 import java.io.BufferedInputStream;
 import java.io.IOError;
 import java.io.IOException;
@@ -128,7 +129,7 @@ public final class EntryWalker {
             Packing packing = Packing.of(head, head.length);
             if (packing == Packing.NONE) {
                 var plain = new Entry(count++, entry.path(), entry.bytes(), entry.zip(), entry.nested());
-                visitPlain(plain, new ContentHead(head), whole);
+                visitPlain(plain, PeekableInputStream.of(whole));
             } else if (packing == Packing.ZIP) {
                 visitZip(entry, PeekableInputStream.of(whole), depth);
             } else {
@@ -140,12 +141,7 @@ public final class EntryWalker {
     }
 
     /** A container is passed on whole and then in parts, because earlier versions stored it as a document. */
-    private void visitPlain(Entry entry, ContentHead start, InputStream content) throws IOException {
-        if (!Containers.mayBeContainer(start)) {
-            visitor.visit(entry, content);
-            return;
-        }
-        var in = PeekableInputStream.of(content);
+    private void visitPlain(Entry entry, PeekableInputStream in) throws IOException {
         String name = entry.path().isEmpty() ? outerName : entry.path();
         ContainerReader reader = Containers.findReader(in.head().named(name)).orElse(null);
         if (reader == null) {
@@ -155,6 +151,7 @@ public final class EntryWalker {
             extract(reader, entry, outer, reader instanceof SeekableContainerReader);
         } else {
             Path copy = folder.resolve("container");
+            requireSpace(entry);
             boolean isIntact = spool(in, copy);
             try (var file = SteadyFile.open(copy)) {
                 if (isIntact) {
@@ -167,22 +164,38 @@ public final class EntryWalker {
         }
     }
 
+    /** A lack of space ends the walk, because it is no damage. */
+    private void requireSpace(Entry entry) {
+        try {
+            Scratch.requireSpace(folder, entry.bytes(), "unpack " + entry.path());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void extract(ContainerReader reader, Entry container, SteadyFile file, boolean isInPlace)
             throws IOException {
-        var workspace =
-                new Workspace(TemporaryFolders.SYSTEM, Workspace.FileOpener.NONE, ExportFiles.NONE, Optional.of(file));
+        TemporaryFolders temporary =
+                () -> new TemporaryFolders.SystemFolder(Files.createTempDirectory(folder, "reader"));
+        var workspace = new Workspace(temporary, Workspace.FileOpener.NONE, ExportFiles.NONE, Optional.of(file));
         String path = container.path().isEmpty() ? outerName : container.path();
         var content = new Content(file.stream(), file.size(), path, _ -> false, true, ReadOptions.NONE, "", workspace);
         String prefix = container.path().isEmpty() ? "" : container.path() + "!/";
-        reader.extract(content, (name, bytes) -> {
-            var entry = new Entry(
-                    containedFiles++, prefix + name, -1, Optional.empty(), !isInPlace, Optional.of(reader.format()));
-            try {
-                visitor.visit(entry, bytes);
-            } catch (IOException _) {
-                // The next file may be intact.
-            }
-        });
+        try {
+            reader.extract(content, (name, bytes) -> visitContained(prefix + name, reader, isInPlace, bytes));
+        } catch (WorkspaceException e) {
+            // If this counted as damage, an upload would be deleted without its attachments having been saved.
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void visitContained(String path, ContainerReader reader, boolean isInPlace, InputStream bytes) {
+        var entry = new Entry(containedFiles++, path, -1, Optional.empty(), !isInPlace, Optional.of(reader.format()));
+        try {
+            visitor.visit(entry, bytes);
+        } catch (IOException _) {
+            // The next file may be intact.
+        }
     }
 
     /** An office file is passed on whole and then in parts, because earlier versions stored its pictures as photos. */
