@@ -36,12 +36,16 @@ import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.cli.share.ShareCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
-/** The root command; all others are its subcommands. */
+/** The root command; all others are its subcommands, which the help lists in {@link CommandGroups}. */
 @Command(
         name = "lake",
-        description = "Datapunk Lake turns your data exports and devices into one private timeline and map.",
+        description = "Datapunk Lake keeps your places, photos, emails, chats, documents and health data in one"
+                + " private history that you can search.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
@@ -103,4 +107,11 @@ import picocli.CommandLine.ScopeType;
             "LAKE_DATA sets the data folder and LAKE_PORT the port. The settings command lists all settings.",
             "Exit codes: 0 success, 1 failure or unreadable file, 2 invalid usage."
         })
-public final class LakeCommand {}
+public final class LakeCommand {
+    @Spec
+    void groupCommands(CommandSpec spec) {
+        var sections = spec.usageMessage().sectionMap();
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    }
+}

@@ -10,10 +10,34 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** `./lake --help` prints a file, so that it needs no Java and no build; the file says what the program says. */
 class HelpTest {
     private static final Path FILE = Path.of("help.txt");
+
+    @Test
+    void everyCommandIsInExactlyOneGroup() {
+        assertEquals(
+                new CommandLine(new LakeCommand())
+                        .getSubcommands().keySet().stream().sorted().toList(),
+                CommandGroups.ALL.stream()
+                        .flatMap(group -> group.commands().stream())
+                        .sorted()
+                        .toList(),
+                "List each command once in CommandGroups.");
+    }
+
+    @Test
+    void onlyTheRootCommandHasGroupsAndTheEverydayOnesComeFirst() {
+        var root = new CommandLine(new LakeCommand());
+        String help = root.getUsageMessage(CommandLine.Help.Ansi.OFF);
+        String first = help.split("\\R\\R", -1)[1];
+        assertTrue(first.startsWith("Everyday commands:"), help);
+        List.of("up", "import", "search").forEach(name -> assertTrue(first.contains("\n  " + name + " "), help));
+        String edit = root.getSubcommands().get("edit").getUsageMessage(CommandLine.Help.Ansi.OFF);
+        assertTrue(edit.contains("Commands:") && edit.contains("\n  note "), edit);
+    }
 
     @Test
     void theLauncherHelpsWithoutJavaAndWithoutABuild(@TempDir Path folder) throws IOException, InterruptedException {
