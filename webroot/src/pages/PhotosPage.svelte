@@ -105,7 +105,7 @@
     {/if}
   </div>
   {#if view}
-    <div class="view">{#if view === 'today'}<OnThisDay explains />{:else if albums.value}<Albums albums={albums.value} />{/if}</div>
+    <div class="view">{#if view === 'today'}<OnThisDay />{:else if albums.value}<Albums albums={albums.value} />{/if}</div>
   {:else if gallery?.total}
     {#key key}<Grid {gallery} {selection} start={options['at']} onrest={remember} />{/key}
   {/if}

@@ -1,3 +1,4 @@
+<!-- A row of photos for today's date in each earlier year. -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity'
   import { photoDays } from '../api/photos'
@@ -5,9 +6,6 @@
   import { w } from '../words'
   import Highlights from './Highlights.svelte'
   import { Loaded } from './loaded.svelte'
-
-  /** A row of photos for today's date in each earlier year. `explains`: says so if there are none. */
-  let { explains = false }: { explains?: boolean } = $props()
 
   const isPhone = new MediaQuery('max-width: 700px')
   const now = isoOf(today())
@@ -17,7 +15,7 @@
 {#each days.value ?? [] as day (day)}
   <Highlights title={longDay(dayOf(day))} filter={{ from: day, to: isoOf(dayOf(day) + 1) }} columns={isPhone.current ? 3 : 6} rows={1} />
 {/each}
-{#if explains && days.value?.length === 0}<p class="lead dim">{w.photos.noneOnThisDay(dayMonth(today()))}</p>{/if}
+{#if days.value?.length === 0}<p class="lead dim">{w.photos.noneOnThisDay(dayMonth(today()))}</p>{/if}
 
 <style>
   p {

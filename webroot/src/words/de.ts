@@ -368,6 +368,7 @@ export const de: Words = {
 
   memories: {
     otherYears: (date) => `${date} in anderen Jahren`,
+    yearsAgo: (n, isExact) => `${isExact ? 'Heute' : 'Diese Woche'} vor ${n === 1 ? 'einem Jahr' : `${count(n)} Jahren`}`,
     trips: 'Reisen',
     all: (n) => `Alle ${count(n)}`,
     years: 'Jahre',

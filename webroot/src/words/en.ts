@@ -365,6 +365,7 @@ export const en = {
 
   memories: {
     otherYears: (date: string) => `${date} in other years`,
+    yearsAgo: (n: number, isExact: boolean) => `${many(n, 'year')} ago${isExact ? ' today' : ' this week'}`,
     trips: 'Trips',
     all: (n: number) => `All ${count(n)}`,
     years: 'Years',

@@ -155,6 +155,11 @@ class GalleryEditingPageIT extends BrowserTestCase {
             session.assertAccessible();
             session.byTestId("confirm").click();
             assertThat(session.byTestId("photo-caption")).containsText("2012, 12:30. Lisbon");
+            session.go("#/memories");
+            assertThat(session.byTestId("memory")).containsText("14 years ago today");
+            assertThat(session.byTestId("memory").locator("a")).hasAttribute("href", "#/day/2012-01-11");
+            assertThat(tile(session, "p1.jpg")).isVisible();
+            session.assertAccessible();
             session.go("#/photos?view=today");
             assertThat(tile(session, "p1.jpg")).isVisible();
             session.page.keyboard().press("Control+z");
