@@ -33,6 +33,7 @@ import datapunk.lake.store.query.TileDrawer;
 import datapunk.lake.store.shard.ShardTables;
 import datapunk.lake.store.share.ShareTable;
 import datapunk.lake.store.share.ZoneTable;
+import datapunk.lake.store.source.SourceReader;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -121,6 +122,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
         new ZoneTable(queryHandler, writes).answer(bus);
+        SourceReader.answer(bus, queryHandler);
         new ShareTable(queryHandler, pool, writes).answer(bus);
         audit = new AuditLog(vertx, pool);
         audit.answer(bus);

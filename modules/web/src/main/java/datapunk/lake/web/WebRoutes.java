@@ -86,6 +86,7 @@ import datapunk.lake.web.share.ShareRoutes;
 import datapunk.lake.web.share.ShareViews;
 import datapunk.lake.web.share.VisitorRoutes;
 import datapunk.lake.web.share.ZoneRoutes;
+import datapunk.lake.web.source.SourceRoutes;
 import datapunk.lake.web.streets.PlaceNameRoutes;
 import datapunk.lake.web.streets.SharedMapRoutes;
 import datapunk.lake.web.streets.StreetLabelVerticle;
@@ -319,6 +320,7 @@ final class WebRoutes {
         new GeofenceRoutes(bus).add(router);
         new FamilyRoutes(bus).add(router);
         new ZoneRoutes(bus).add(router);
+        new SourceRoutes(bus).add(router);
         new ShareRoutes(bus, sharedViews, hasher, () -> phoneAddress.get()).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         placeNames.add(router);

@@ -3987,6 +3987,20 @@ paths:
               schema: {$ref: '#/components/schemas/Sources'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/sources/coverage:
+    get:
+      tags: [lake]
+      operationId: sourceCoverage
+      x-access: member
+      summary: List all sources with the days that they cover, their gaps, and whether they have stopped.
+      description: Days are UTC days, and those after today do not count. Change a source with the correction `set-source`.
+      responses:
+        '200':
+          description: The sources by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SourceCoverage'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/vitals:
     get:
       tags: [lake]
@@ -8299,6 +8313,8 @@ components:
         - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
           override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
         - `set-birthday`: the user's own `birthday`. The latest one applies, and an empty one removes the setting.
+        - `set-source`: `source` from `/api/sources/coverage`, and `ended`, `interval` or both. The latest value of each
+          applies. It is kept for a source that has no records yet.
         - `set-home`: `lon`, `lat`, `first_day`, and optionally `last_day`.
         - `dismiss-home`: `lon`, `lat`, and optionally `first_day` and `last_day`. It is refused with
           `home-not-detected` if the place is not a home then. Its privacy zone stays.
@@ -8318,11 +8334,13 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document, set-birthday]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document, set-birthday, set-source]
         person: {$ref: '#/components/schemas/PersonId'}
         other: {$ref: '#/components/schemas/PersonId'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
         previews: {type: boolean, default: false}
+        ended: {type: boolean, description: Whether a source has ended.}
+        interval: {type: integer, minimum: 0, maximum: 3650, description: 'The days after which new data is expected from a source, or 0 if none is.'}
         birthday: {type: string, description: 'Such as `1987-02-03`, or `--02-03` without a year.'}
         photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
         photos: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: IDs as in `photo`.}
@@ -8713,6 +8731,48 @@ components:
               id: {type: string}
               label: {type: string}
               fixes: {type: integer}
+    SourceCoverage:
+      type: object
+      required: [today, sources]
+      properties:
+        today: {type: string, format: date}
+        sources: {type: array, items: {$ref: '#/components/schemas/CoveredSource'}}
+    CoveredSource:
+      type: object
+      required: [id, name, supply, state, refreshed, interval, due, coverage]
+      properties:
+        id: {type: string, description: 'Such as `google.timeline`, `mail`, or `live.` and the ID of a device.'}
+        name: {type: string, description: 'In English, or the name of the device.'}
+        supply: {type: string, enum: [import, connection, device], description: How its records arrive.}
+        state:
+          type: string
+          enum: [current, due, stopped, occasional, ended]
+          description: |
+            `stopped` means that its records or syncs have stopped, `due` that it only needs a new export, and
+            `occasional` that no new data is expected.
+        refreshed: {type: [string, 'null'], format: date, description: 'When its latest export was imported, or its connection last synced.'}
+        interval: {type: integer, description: 'The days after which new data is expected, or 0 if none is.'}
+        due: {type: [string, 'null'], format: date, description: When the next export is due.}
+        coverage:
+          type: object
+          required: [first, last, days, months, gaps]
+          properties:
+            first: {type: [string, 'null'], format: date}
+            last: {type: [string, 'null'], format: date}
+            days: {type: integer, description: The number of days with records.}
+            months:
+              type: object
+              additionalProperties: {type: integer}
+              description: The number of such days in each month that has any, such as `2024-03`.
+            gaps:
+              type: array
+              description: The runs of days without records that are unusually long for this source, earliest first.
+              items:
+                type: object
+                required: [first, last]
+                properties:
+                  first: {type: string, format: date}
+                  last: {type: string, format: date}
     Sources:
       type: object
       examples:

@@ -39,6 +39,7 @@ import datapunk.lake.bus.store.oidc.IdentityApi;
 import datapunk.lake.bus.store.place.PlaceNameApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.share.ZoneApi;
+import datapunk.lake.bus.store.source.SourceApi;
 import datapunk.lake.edge.EdgeConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -96,6 +97,7 @@ class PinnedResponsesTest {
             SessionApi.class,
             StoreApi.class,
             WebhookApi.class,
+            SourceApi.class,
             ZoneApi.class);
 
     /** These would start background work. */

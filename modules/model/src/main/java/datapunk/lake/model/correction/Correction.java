@@ -121,6 +121,14 @@ public sealed interface Correction {
     /** Sets the user's own birthday. The latest one applies, and an empty one leaves it to the user's card. */
     record SetBirthday(Optional<BirthDate> birthday) implements Correction {}
 
+    /**
+     * Says whether a source has ended, or after how many days new data is expected from it. The latest value of each
+     * applies.
+     *
+     * @param interval 0 if no new data is expected
+     */
+    record SetSource(String source, Optional<Boolean> ended, Optional<Integer> interval) implements Correction {}
+
     /** Sets the text of a note. The newest one for a subject counts, and an empty text deletes the note. */
     record SetNote(NoteSubject subject, String text) implements Correction {}
 

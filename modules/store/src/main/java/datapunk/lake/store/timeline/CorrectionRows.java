@@ -194,6 +194,7 @@ final class CorrectionRows {
                     ChoosePlays _,
                     LinkPerson _,
                     SetBirthday _,
+                    Correction.SetSource _,
                     SetNote _,
                     LifeEdit _,
                     Correction.AlbumEdit _,

@@ -150,6 +150,7 @@ public final class TimelineConsumer implements ChangeConsumer {
                         || one instanceof ChoosePlays
                         || one instanceof LinkPerson
                         || one instanceof Correction.SetBirthday
+                        || one instanceof Correction.SetSource
                         || one instanceof Correction.AlbumEdit
                         || one instanceof Correction.DocumentEdit
                         || one instanceof Correction.PhotoEdit)) {

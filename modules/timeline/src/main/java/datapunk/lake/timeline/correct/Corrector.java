@@ -97,6 +97,7 @@ public final class Corrector {
                     ChoosePlays _,
                     LinkPerson _,
                     SetBirthday _,
+                    Correction.SetSource _,
                     SetNote _,
                     ExcludePoints _ -> {}
             case Correction.PhotoEdit _, Correction.AlbumEdit _, Correction.DocumentEdit _, Correction.LifeEdit _ -> {}

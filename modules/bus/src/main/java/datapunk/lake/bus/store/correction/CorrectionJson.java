@@ -103,6 +103,7 @@ public final class CorrectionJson {
             case SetBirthday(Optional<BirthDate> birthday) ->
                 kind("set-birthday")
                         .put("birthday", birthday.map(BirthDate::text).orElse(""));
+            case Correction.SetSource set -> SourceEditJson.write(set);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
@@ -259,6 +260,7 @@ public final class CorrectionJson {
         return AlbumEditJson.read(json)
                 .or(() -> LifeEditJson.read(json))
                 .or(() -> DocumentEditJson.read(json))
+                .or(() -> SourceEditJson.read(json))
                 .orElseThrow(CorrectionJson::refuseKind);
     }
 
@@ -268,7 +270,7 @@ public final class CorrectionJson {
                 + " retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home,"
                 + " name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album,"
                 + " rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document,"
-                + " set-birthday, prefer-payload or delete.");
+                + " set-birthday, set-source, prefer-payload or delete.");
     }
 
     private static DisableMode disableMode(JsonObject json) {

@@ -71,6 +71,7 @@ class CorrectionJsonTest {
                 new Correction.LinkPerson("me", "whatsapp:Ida Brandt", false),
                 new ChoosePlays(List.of("Ada"), true),
                 new Correction.SetBirthday(BirthDate.parse("1988-02-29")),
+                new Correction.SetSource("mail", Optional.of(true), Optional.of(30)),
                 new Correction.RetimePhoto("A".repeat(32), LocalDateTime.of(1955, 1, 2, 3, 4)),
                 new Correction.MovePhoto("A".repeat(32), 1, 2),
                 new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),
@@ -105,6 +106,22 @@ class CorrectionJsonTest {
         for (Object invalid : List.of("1987-02-29", "--13-01", "3.2.1987", "1604-02-03", "2999-01-01", 1987)) {
             assertThrows(FaultException.class, () -> CorrectionJson.read(json.put("birthday", invalid)));
         }
+    }
+
+    @Test
+    void aSourceIsEndedOrGivenAnInterval() {
+        var json = JsonObject.of("kind", "set-source", "source", "google.fit");
+        assertTrue(problem(json.encode()).contains("set-source needs ended or interval."));
+        for (JsonObject valid :
+                List.of(json.copy().put("ended", false), json.copy().put("interval", 0))) {
+            assertEquals(valid, CorrectionJson.of(CorrectionJson.read(valid)));
+        }
+        for (Object invalid : List.of(-1, 3651, 1.5, "30")) {
+            assertTrue(problem(json.copy().put("interval", invalid).encode()).contains("interval must be"));
+        }
+        assertTrue(problem(json.copy().put("ended", "yes").encode()).contains("ended must be"));
+        assertTrue(
+                problem(json.put("ended", true).put("source", "a\0").encode()).contains("source must be"));
     }
 
     @Test
