@@ -2,15 +2,14 @@
   import { untrack } from 'svelte'
   import { countKind } from '../api/lake'
   import type { ImportId } from '../api/types'
-  import { count } from '../words/format'
-  import { addParts, type KindCount, kindName, PARTS } from '../logic/kinds'
+  import { addParts, kindName, type KindRow, PARTS } from '../logic/kinds'
   import { kinds } from '../state/kinds.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import RemoveKindDialog from './RemoveKindDialog.svelte'
 
   interface Props {
-    rows: KindCount[]
+    rows: KindRow[]
     /** What was left out or removed, and can be read from the files. */
     without?: string[]
     /** Only of this import; without it of all. */
@@ -52,10 +51,10 @@
 </script>
 
 <ul class="rows">
-  {#each addParts(rows, records, without) as { name, count: n, isPart } (name)}
+  {#each addParts(rows, records, without) as { name, text, isPart } (name)}
     {@const isOut = without.includes(name)}
     <li class:part={isPart}>
-      <span>{kindName(name)} <span class="dim num">{isOut ? w.add.leftOutKind : count(n)}</span></span>
+      <span>{kindName(name)} <span class="dim num">{isOut ? w.add.leftOutKind : text}</span></span>
       {#if isOut && id !== undefined}
         <button class="link" disabled={!!busy} aria-label="{w.add.readKind}: {kindName(name)}" onclick={() => run(name, kinds.readAgain(name, [id]))}>{w.add.readKind}</button>
       {:else}
@@ -74,11 +73,16 @@
     padding-inline-start: var(--s16);
   }
 
+  button {
+    flex: none;
+  }
+
   li {
     display: flex;
     align-items: center;
     justify-content: space-between;
     gap: var(--s16);
     min-height: var(--control);
+    padding-block: var(--s4);
   }
 </style>

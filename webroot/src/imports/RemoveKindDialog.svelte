@@ -43,7 +43,7 @@
     // Removing photos takes only the albums among the memories, and removing places only the trips.
     const code = kind === 'memory' && name === 'photos' ? 'album' : kind
     const asPlaces = name === 'places' ? w.add.placeRecords[kind] : undefined
-    return asPlaces ?? w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? measurementName(code)
+    return asPlaces ?? w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? w.add.kinds[code]?.name ?? measurementName(code)
   }
 </script>
 

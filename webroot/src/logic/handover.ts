@@ -1,8 +1,7 @@
-import { countsOf } from './entries'
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
 import { fileName } from '../words/format'
-import { kindName } from './kinds'
+import { listRecords } from './kinds'
 import { findInnerProblem, hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
@@ -57,8 +56,8 @@ export const statusOf = (i: ImportState): ImportStatus => i.progress?.status ?? 
 
 const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0)
 
-/** So many kinds are told of what was found; all of them stand in the details. */
-const MOST = 4
+/** So many kinds are named of what was found; all of them are in the details. */
+const MOST = 6
 
 const SIDECARS = ['google-photos-sidecar', 'xmp-sidecar']
 
@@ -81,11 +80,10 @@ export const hasOnlyDocuments = (kinds: Record<string, number>): boolean => Obje
 /** What was found, in words: "1.5 million points, 38 notes". */
 export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { format?: string; rejected?: number; repeatedFixes?: number })[]): string {
   const kinds = observationsOf(files)
-  const documents = kinds['document'] ? [w.documents.count(kinds['document'])] : []
   const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
-  const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
-  const found = [...(points ? [w.add.points(points)] : []), ...others, ...documents, ...(kinds['contact'] ? [w.add.contacts(kinds['contact'])] : [])]
-  return found.length || !read ? found.join(', ') : w.add.entries(read)
+  const found = [...(points ? [w.add.points(points)] : []), ...listRecords(kinds).map(({ text }) => text)]
+  const named = found.length > MOST + 1 ? [...found.slice(0, MOST), w.add.moreKinds(found.length - MOST)] : found
+  return found.length || !read ? named.join(', ') : w.add.entries(read)
 }
 
 /** An encrypted backup or a log without its database. The file is intact, and its message says what to do. */
@@ -191,7 +189,5 @@ export function sourceRows(sources: Source[], features: Record<string, number>):
     })
   }
   const rows = [...byName].sort((a, b) => b[1].fixes - a[1].fixes).map(([name, s]) => ({ name, years: w.add.years(s.first, s.last), text: w.add.exactPoints(s.fixes) }))
-  const contacts = features['contact'] ? [{ name: kindName('contacts'), years: '', text: w.add.contacts(features['contact']) }] : []
-  const documents = features['document'] ? [{ name: kindName('documents'), years: '', text: w.documents.count(features['document']) }] : []
-  return [...rows, ...countsOf(features).map(([family, n]) => ({ name: w.entries.names[family], years: '', text: w.entries.many[family](n) })), ...documents, ...contacts]
+  return [...rows, ...listRecords(features).map((row) => ({ ...row, years: '' }))]
 }

@@ -4,9 +4,11 @@
   import { onMount, untrack } from 'svelte'
   import { type DocumentList, listDocuments, readExtraction } from '../api/documents'
   import Tile from '../documents/Tile.svelte'
+  import { formatRoute } from '../logic/url'
   import { Loaded, refill } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import MediaNotice from '../photos/MediaNotice.svelte'
+  import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
@@ -29,6 +31,10 @@
     isPending: (all) => pending > 0 || all.documents.some((file) => file.state === 'pending'),
   })
   const list = $derived(loaded.value)
+  /** Other pages count the imported files. This list adds attachments and leaves out copies, so it explains both. */
+  const files = $derived(list?.sources['file'] ?? 0)
+  const attached = $derived(list && !isFiltered ? list.total - files : 0)
+  const unlisted = $derived(list && !isFiltered && !pending ? (lake.summary?.features['document'] ?? 0) - files : 0)
   const isExtracting = $derived(pending > 0)
 
   onMount(() => status.poll())
@@ -59,7 +65,7 @@
 <div class="page" data-idle={loaded.isSettled}>
   <header>
     <h1>{w.pages.documents}</h1>
-    <p class="dim num" role="status">{list?.total ? d.count(list.total) : ''}</p>
+    <p class="dim num" role="status">{!list?.total ? '' : attached > 0 ? d.withAttachments(list.total, attached) : d.count(list.total)}</p>
   </header>
   {#if isFiltered || list?.total !== 0}
     <div class="filters">
@@ -90,6 +96,7 @@
     <p class="lead dim">{d.none}</p>
     <p><a class="button primary" href="#/add">{w.bar.addData}</a></p>
   {/if}
+  {#if unlisted > 0}<p class="dim" data-testid="unlisted">{d.unlisted(unlisted)} <a class="link" href={formatRoute({ page: 'search', search: { kind: 'document' } })}>{d.findAll}</a></p>{/if}
 </div>
 
 <style>

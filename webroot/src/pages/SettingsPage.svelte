@@ -7,7 +7,7 @@
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
   import { matterOf } from '../logic/health'
-  import { kindCounts, moveAlbumsToMedia, moveToPlaces, PLACE_RECORD_KINDS } from '../logic/kinds'
+  import { describeKinds, moveToPlaces, PLACE_RECORD_KINDS, separateAlbums } from '../logic/kinds'
   import { findSettingsGroup } from '../logic/navigation'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
@@ -91,7 +91,7 @@
     return () => stop.abort()
   })
 
-  const held = $derived(lake.summary ? kindCounts(kinds.all, moveAlbumsToMedia({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.count) : [])
+  const held = $derived(lake.summary ? describeKinds(kinds.all, separateAlbums({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.text) : [])
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
 </script>
@@ -137,7 +137,12 @@
             <button class="button" disabled={lake.isEmpty} onclick={() => showExport(true)}>{s.export}</button>
           </div>
         </Section>
-        {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}
+        {#if held.length}
+          <Section title={s.kinds}>
+            <div class="held" data-testid="stored-kinds"><KindRows rows={held} /></div>
+            <p class="line small dim">{s.kindsText} {PLACE_RECORD_KINDS.some((kind) => placeRecords[kind]) ? s.kindsOfPlaces : ''}</p>
+          </Section>
+        {/if}
         <Section title={s.keptSafe}>
           <div class="line">
             <span>{s.originals} <span class="dim">{imports.originals.files ? s.originalsText(imports.originals.files, imports.originals.bytes) : s.originalsNone}</span></span>

@@ -70,7 +70,7 @@ test('values have their unit, range or total', () => {
 
 test('a day without a timeline is titled by its content', () => {
   const of = (...kinds: Entry['kind'][]) => kinds.map((kind): Entry => ({ id: kind, kind, start: 0, sources: [] }))
-  expect(contentTitle(of('media', 'message', 'message', 'note'), [])).toBe('2 messages and 1 photo')
+  expect(contentTitle(of('media', 'message', 'message', 'note'), [])).toBe('2 emails and 1 photo')
   expect(contentTitle(of('sleep'), [series('steps', '1', point(LAST, 7953))])).toBe('7,953 steps')
   expect(contentTitle([], [series('weight', 'kg', point(LAST, 70))])).toBe('Health data')
   expect(contentTitle([], [])).toBeUndefined()

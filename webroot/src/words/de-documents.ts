@@ -3,6 +3,9 @@ import type { documents as en } from './en-documents'
 
 export const documents: typeof en = {
   count: (n) => plural(n, 'Dokument', 'Dokumente'),
+  withAttachments: (all, attached) => `${plural(all, 'Dokument', 'Dokumente')}, davon ${plural(attached, 'Anhang', 'Anhänge')}`,
+  unlisted: (n) => `${plural(n, 'weitere importierte Datei ist', 'weitere importierte Dateien sind')} nicht aufgeführt, etwa Kopien oder Webseiten.`,
+  findAll: 'Alle importierten Dateien anzeigen',
   see: 'Dokumente ansehen',
   goTo: 'Dokumente öffnen',
   search: 'Nach Text oder Name suchen',

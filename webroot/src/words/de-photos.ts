@@ -2,7 +2,7 @@ import { count, plural } from './format'
 import type { photos as en } from './en-photos'
 
 export const photos: typeof en = {
-  count: (n) => plural(n, 'Aufnahme', 'Aufnahmen'),
+  count: (n) => plural(n, 'Foto', 'Fotos'),
   all: (n) => (n === 1 ? 'In Fotos anzeigen' : `Alle ${count(n)} anzeigen`),
   recent: 'Neueste Fotos',
   video: 'Videoclip',
@@ -24,7 +24,7 @@ export const photos: typeof en = {
   favourite: 'Favorit',
   onThisDay: 'An diesem Tag',
   noAlbums: 'Noch keine Alben. Erstelle eines oder importiere einen Export von Google Fotos oder iCloud-Fotos.',
-  ambiguous: (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} ausgelassen, weil mehrere Fotos denselben Namen haben.`,
+  ambiguous: (n: number) => `${plural(n, 'Foto', 'Fotos')} ausgelassen, weil mehrere Fotos denselben Namen haben.`,
   noFavourites: 'Noch keine Favoriten. Öffne ein Foto und wähle den Stern.',
   noneOnThisDay: (date) => `In früheren Jahren gibt es vom ${date} keine Fotos.`,
 
@@ -50,10 +50,10 @@ export const photos: typeof en = {
   albumHint: 'Nur du siehst deine Alben. Keine Datei wird verschoben oder verändert.',
   emptyAlbum: 'Dieses Album ist leer. Wähle Fotos aus und dann „Zu Album hinzufügen“.',
   filed: {
-    'mark-favourite': (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} zu den Favoriten hinzugefügt`,
-    'unmark-favourite': (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} aus den Favoriten entfernt`,
-    'add-to-album': (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} zu einem Album hinzugefügt`,
-    'remove-from-album': (n: number) => `${plural(n, 'Aufnahme', 'Aufnahmen')} aus einem Album entfernt`,
+    'mark-favourite': (n: number) => `${plural(n, 'Foto', 'Fotos')} zu den Favoriten hinzugefügt`,
+    'unmark-favourite': (n: number) => `${plural(n, 'Foto', 'Fotos')} aus den Favoriten entfernt`,
+    'add-to-album': (n: number) => `${plural(n, 'Foto', 'Fotos')} zu einem Album hinzugefügt`,
+    'remove-from-album': (n: number) => `${plural(n, 'Foto', 'Fotos')} aus einem Album entfernt`,
   },
   albumEdits: { 'create-album': 'Album erstellt', 'rename-album': 'Album umbenannt', 'delete-album': 'Album gelöscht. Die Fotos bleiben erhalten.' },
 
@@ -61,7 +61,7 @@ export const photos: typeof en = {
   selectOne: (name) => `${name} auswählen`,
   selected: (n) => (n ? `${count(n)} ausgewählt` : 'Fotos auswählen'),
   endSelection: 'Auswahl aufheben',
-  tooMany: (n) => `Du kannst bis zu ${count(n)} Aufnahmen auf einmal auswählen.`,
+  tooMany: (n) => `Du kannst bis zu ${count(n)} Fotos auf einmal auswählen.`,
   downloadSelected: 'Herunterladen',
   downloading: (n, total) => `${count(n)} von ${count(total)} wird heruntergeladen …`,
   downloadTooLarge: (size, limit) => `Diese Dateien sind ${size} groß. Du kannst bis zu ${limit} auf einmal herunterladen.`,

@@ -33,11 +33,11 @@ export const search: typeof en = {
   kinds: {
     day: ['Datum', 'Datum'], town: ['Stadt', 'Städte'], place: ['Ort', 'Orte'], trip: ['Reise', 'Reisen'], page: ['Seite', 'Gehe zu'],
     message: ['E-Mail', 'E-Mails'], note: ['Notiz', 'Notizen'], event: ['Termin', 'Termine'], task: ['Aufgabe', 'Aufgaben'], contact: ['Kontakt', 'Kontakte'], document: ['Dokument', 'Dokumente'],
-    chat: ['Chatnachricht', 'Chats'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'], listening: ['Wiedergabe', 'Musik und Podcasts'], films: ['Film oder Video', 'Filme und Videos'],
-    media: ['Foto', 'Fotos'], web_visit: ['Webseite', 'Webseiten'], search: ['Suchanfrage', 'Suchanfragen'], watch: ['Video oder Lied', 'Videos und Musik'], app_use: ['App-Aktivität', 'App-Aktivität'],
-    purchase: ['Kauf', 'Käufe'], install: ['Installierte App', 'Installierte Apps'], workout: ['Training', 'Trainings'], sleep: ['Schlaf', 'Schlaf'], measure: ['Messwert', 'Messwerte'],
+    chat: ['Chatnachricht', 'Chatnachrichten'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'], listening: ['Wiedergabe', 'Musik'], films: ['Film oder Video', 'Filme und Videos'],
+    media: ['Foto', 'Fotos'], web_visit: ['Webseite', 'Webseiten'], search: ['Suchanfrage', 'Suchanfragen'], watch: ['Song oder Video', 'Musik und Videos'], app_use: ['App-Aktivität', 'App-Aktivität'],
+    purchase: ['Kauf', 'Käufe'], install: ['Installierte App', 'Installierte Apps'], workout: ['Training', 'Trainings'], sleep: ['Schlaf', 'Schlaf'], measure: ['Messwert', 'Andere Messwerte'],
     memory: ['Album oder Reisebericht', 'Alben und Reiseberichte'], stay: ['Importierter Besuch', 'Importierte Besuche'], move: ['Importierte Route', 'Importierte Routen'], path: ['Aufzeichnung', 'Aufzeichnungen'],
-    device_state: ['Gerät', 'Geräte'], access: ['Kontozugriff', 'Kontozugriffe'], calendar: ['Termin oder Kontakt', 'Kalender und Kontakte'],
+    device_state: ['Gerät', 'Geräte'], access: ['Kontozugriff', 'Kontozugriffe'], calendar: ['Termin oder Kontakt', 'Termine und Kontakte'],
   },
 
   nameMatches: 'Name passt',

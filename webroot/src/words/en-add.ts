@@ -205,6 +205,9 @@ export const add = {
   points: (n: number) => `${roughly(n)} ${n === 1 ? 'point' : 'points'}`,
   exactPoints: (n: number) => plural(n, 'point'),
   entries: (n: number) => `${roughly(n)} ${n === 1 ? 'record' : 'records'}`,
+  records: (n: number) => plural(n, 'record'),
+  otherRecords: (n: number) => plural(n, 'other record'),
+  moreKinds: (n: number) => `${count(n)} more data types`,
 
   // While files are handed over and read
   taking: (what: string) => `Uploading ${what}`,
@@ -303,7 +306,7 @@ export const add = {
     mail: { name: 'Emails', within: 'emails', about: 'Emails and comments' },
     chats: { name: 'Chats', within: 'chats', about: 'Chat messages, SMS and calls' },
     posts: { name: 'Posts', within: 'posts', about: 'Posts on X, Facebook and Instagram' },
-    appointments: { name: 'Calendar', within: 'calendar data', about: 'Events and tasks' },
+    appointments: { name: 'Appointments', within: 'appointments', about: 'Appointments and tasks' },
     contacts: { name: 'Contacts', within: 'contacts', about: 'Address books' },
     web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes, PDFs, office and text files' },
@@ -329,8 +332,8 @@ export const add = {
   countingKind: 'Counting the records…',
   /** Where the names of search results do not fit. */
   removedRecords: {
-    fix: 'Points', activity_sample: 'Detected activities', place: 'Saved places', memory: 'Imported trips', album: 'Albums', music: 'Music and podcasts',
-    media: 'Photos, videos and their sidecars', chat: 'Chat messages', device_state: 'Device states',
+    fix: 'Points', activity_sample: 'Detected activities', place: 'Saved places', memory: 'Imported trips', album: 'Albums',
+    media: 'Photos, videos and their sidecars', device_state: 'Device states',
   } as Record<string, string>,
   placeRecords: { app_use: 'Region events and check-ins', note: 'Travel diaries and tips', device_state: 'Device states with a place', document: 'Files of location sources' } as Record<string, string>,
   placeFiles: 'These files of location sources are removed whole:',
@@ -439,7 +442,6 @@ export const add = {
   sampleText: 'Remove it before importing your own.',
   sampleName: 'Sample data',
   nameless: 'Unnamed import',
-  contacts: (n: number) => plural(n, 'contact'),
   andMore: (name: string, others: number) => `${name} and ${count(others)} more`,
   remove: 'Remove',
   removing: 'Removing…',

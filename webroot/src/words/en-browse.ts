@@ -12,7 +12,7 @@ export const browse = {
     appointments: (n: number) => plural(n, 'appointment', 'appointments'),
     tasks: (n: number) => plural(n, 'task', 'tasks'),
     purchases: (n: number) => plural(n, 'purchase', 'purchases'),
-    apps: (n: number) => plural(n, 'record', 'records'),
+    apps: (n: number) => plural(n, 'app activity', 'app activities'),
   },
   lists: { artists: 'Top artists', tracks: 'Top tracks', shows: 'Top podcasts and audiobooks', titles: 'Top films and series', channels: 'Top channels', sites: 'Top websites', searches: 'Top searches' },
   chart: 'Over time',

@@ -2,6 +2,9 @@ import { count, plural } from './format'
 
 export const documents = {
   count: (n: number) => plural(n, 'document'),
+  withAttachments: (all: number, attached: number) => `${plural(all, 'document')}, including ${plural(attached, 'attachment')}`,
+  unlisted: (n: number) => `${plural(n, 'more imported file is', 'more imported files are')} not listed, such as copies or web pages.`,
+  findAll: 'Show all imported files',
   see: 'See your documents',
   goTo: 'Go to Documents',
   search: 'Search by text or name',

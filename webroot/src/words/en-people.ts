@@ -3,7 +3,7 @@ import { plural } from './format'
 /** People, with their aliases and records. */
 export const people = {
   empty: 'No people yet',
-  emptyText: 'Import your contacts, emails or chats to see each person’s messages, calls, events and photos in one place.',
+  emptyText: 'Import your contacts, emails or chats to see each person’s messages, calls, appointments and photos in one place.',
   search: 'Search people',
   orders: { name: 'Name', recent: 'Recent', frequent: 'Frequent' },
   total: (n: number) => plural(n, 'person', 'people'),
@@ -28,14 +28,14 @@ export const people = {
   allKinds: 'All',
   threads: 'Email threads',
   earlier: 'Show earlier records',
-  noRecords: 'No emails, chats, calls, events or photos with this person.',
+  noRecords: 'No emails, chats, calls, appointments or photos with this person.',
   noneFiltered: 'No records match these filters.',
   cancelled: 'Cancelled',
   counts: {
     message: (n: number) => plural(n, 'email'),
     chat: (n: number) => plural(n, 'chat message'),
     call: (n: number) => plural(n, 'call'),
-    event: (n: number) => plural(n, 'event'),
+    event: (n: number) => plural(n, 'appointment'),
     media: (n: number) => plural(n, 'photo'),
   } as Record<string, (n: number) => string>,
   aliases: 'Names and addresses',

@@ -1,7 +1,7 @@
 import { count, plural } from './format'
 
 export const photos = {
-  count: (n: number) => plural(n, 'item'),
+  count: (n: number) => plural(n, 'photo'),
   all: (n: number) => (n === 1 ? 'Show in Photos' : `Show all ${count(n)}`),
   recent: 'Recent photos',
   video: 'Video clip',
@@ -23,7 +23,7 @@ export const photos = {
   favourite: 'Favourite',
   onThisDay: 'On this day',
   noAlbums: 'No albums yet. Create one, or import an export of Google Photos or iCloud Photos.',
-  ambiguous: (n: number) => `${plural(n, 'item')} left out because several photos have the same name.`,
+  ambiguous: (n: number) => `${plural(n, 'photo')} left out because several photos have the same name.`,
   noFavourites: 'No favourites yet. Open a photo and choose the star.',
   noneOnThisDay: (date: string) => `No photos were taken on ${date} in earlier years.`,
 
@@ -49,10 +49,10 @@ export const photos = {
   albumHint: 'Only you can see your albums. No file is moved or changed.',
   emptyAlbum: 'This album is empty. Select some photos and choose “Add to album”.',
   filed: {
-    'mark-favourite': (n: number) => `${plural(n, 'item')} added to favourites`,
-    'unmark-favourite': (n: number) => `${plural(n, 'item')} removed from favourites`,
-    'add-to-album': (n: number) => `${plural(n, 'item')} added to an album`,
-    'remove-from-album': (n: number) => `${plural(n, 'item')} removed from an album`,
+    'mark-favourite': (n: number) => `${plural(n, 'photo')} added to favourites`,
+    'unmark-favourite': (n: number) => `${plural(n, 'photo')} removed from favourites`,
+    'add-to-album': (n: number) => `${plural(n, 'photo')} added to an album`,
+    'remove-from-album': (n: number) => `${plural(n, 'photo')} removed from an album`,
   },
   albumEdits: { 'create-album': 'Album created', 'rename-album': 'Album renamed', 'delete-album': 'Album deleted. Its photos are kept.' },
 
@@ -60,7 +60,7 @@ export const photos = {
   selectOne: (name: string) => `Select ${name}`,
   selected: (n: number) => (n ? `${count(n)} selected` : 'Select photos'),
   endSelection: 'Clear selection',
-  tooMany: (n: number) => `You can select up to ${count(n)} items at a time.`,
+  tooMany: (n: number) => `You can select up to ${count(n)} photos at a time.`,
   downloadSelected: 'Download',
   downloading: (n: number, total: number) => `Downloading ${count(n)} of ${count(total)}…`,
   downloadTooLarge: (size: string, limit: string) => `These files have ${size}. You can download up to ${limit} at a time.`,

@@ -33,12 +33,12 @@ export const search = {
   /** One result of a kind, and several. */
   kinds: {
     day: ['Date', 'Dates'], town: ['Town', 'Towns'], place: ['Place', 'Places'], trip: ['Trip', 'Trips'], page: ['Page', 'Go to'],
-    message: ['Email', 'Emails'], note: ['Note', 'Notes'], event: ['Event', 'Events'], task: ['Task', 'Tasks'], contact: ['Contact', 'Contacts'], document: ['Document', 'Documents'],
-    chat: ['Chat message', 'Chats'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music and podcasts'], films: ['Film or video', 'Films and videos'],
-    media: ['Photo', 'Photos'], web_visit: ['Web page', 'Web pages'], search: ['Search', 'Searches'], watch: ['Video or song', 'Videos and music'], app_use: ['App activity', 'App activity'],
-    purchase: ['Purchase', 'Purchases'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Measurements'],
+    message: ['Email', 'Emails'], note: ['Note', 'Notes'], event: ['Appointment', 'Appointments'], task: ['Task', 'Tasks'], contact: ['Contact', 'Contacts'], document: ['Document', 'Documents'],
+    chat: ['Chat message', 'Chat messages'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music'], films: ['Film or video', 'Films and videos'],
+    media: ['Photo', 'Photos'], web_visit: ['Web page', 'Web pages'], search: ['Search', 'Searches'], watch: ['Song or video', 'Music and videos'], app_use: ['App activity', 'App activity'],
+    purchase: ['Purchase', 'Purchases'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Other measurements'],
     memory: ['Album or journey', 'Albums and journeys'], stay: ['Imported visit', 'Imported visits'], move: ['Imported route', 'Imported routes'], path: ['Track', 'Tracks'],
-    device_state: ['Device', 'Devices'], access: ['Account access', 'Account access'], calendar: ['Calendar or contact', 'Calendar and contacts'],
+    device_state: ['Device', 'Devices'], access: ['Account access', 'Account access'], calendar: ['Appointment or contact', 'Appointments and contacts'],
   } as Record<string, [one: string, many: string]>,
 
   nameMatches: 'Name matches',
@@ -96,7 +96,7 @@ export const search = {
   wordsOnly: 'Showing word matches only.',
   toSettings: 'Open settings',
 
-  hint: 'Ask a question, or find emails, notes, events, contacts, web history, places, trips and dates.',
+  hint: 'Ask a question, or find emails, notes, appointments, contacts, web history, places, trips and dates.',
   examplesTitle: 'Try',
   examples: (town: string, year: number): [query: string, meaning: string][] => [
     ['hotel booking', 'Any of these words, best match first'],

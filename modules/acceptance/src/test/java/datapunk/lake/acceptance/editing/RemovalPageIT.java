@@ -62,18 +62,18 @@ class RemovalPageIT extends BrowserTestCase {
             assertThat(session.byTestId("photo").locator("img")).isVisible();
             session.byTestId("photo").click();
             session.byTestId("hide-item").click();
-            assertThat(session.byTestId("photo-total")).hasText("1 item");
+            assertThat(session.byTestId("photo-total")).hasText("1 photo");
             assertThat(session.byTestId("viewer").locator("h2")).hasText("first.jpg");
             session.byTestId("viewer").getByLabel("Close").click();
             session.button("Undo").click();
-            assertThat(session.byTestId("photo-total")).hasText("2 items");
+            assertThat(session.byTestId("photo-total")).hasText("2 photos");
 
             session.byTestId("photo").click();
             session.byTestId("open-delete-item").click();
             session.page.keyboard().press("Escape");
             assertThat(session.byTestId("delete-item")).isHidden();
             delete(session, "Delete “<b>second</b>.jpg” permanently?");
-            assertThat(session.byTestId("photo-total")).hasText("1 item");
+            assertThat(session.byTestId("photo-total")).hasText("1 photo");
         }
     }
 
@@ -122,13 +122,13 @@ class RemovalPageIT extends BrowserTestCase {
             session.screenshot("kind-parts");
             session.byTestId("remove-web").click();
             Locator rows = session.byTestId("removal-preview").locator("li");
-            assertThat(rows).hasText(new String[] {"Music and podcasts 2", "Films and videos 1", "Searches 1"});
+            assertThat(rows).hasText(new String[] {"Music 2", "Films and videos 1", "Searches 1"});
             session.assertAccessible();
             session.screenshot("remove-kind");
             session.page.keyboard().press("Escape");
 
             session.byTestId("remove-music").click();
-            assertThat(rows).hasText(new String[] {"Music and podcasts 2"});
+            assertThat(rows).hasText(new String[] {"Music 2"});
             session.page.locator("dialog[open]").getByTestId("confirm").click();
             session.awaitText("Music: 2 records removed.");
             assertThat(session.byTestId("remove-music")).isHidden();

@@ -147,7 +147,7 @@ class HealthPageIT extends BrowserTestCase {
                     .locator("a[aria-label='Previous day'][href$='2024-03-08']")
                     .click();
             session.awaitText("4,000 steps");
-            session.go("#/day/2024-02-01").awaitText("2 messages");
+            session.go("#/day/2024-02-01").awaitText("2 emails");
             assertEquals(0, session.page.locator(".map, .legend").count());
             session.assertAccessible();
             session.go("#/vitals?at=2024-01")

@@ -307,7 +307,7 @@ class MailPageIT extends BrowserTestCase {
             assertThat(session.page.frameLocator("[data-testid=mail-html]").locator("form"))
                     .isAttached();
             session.awaitTrue("() => document.querySelector('iframe').contentDocument.readyState === 'complete'");
-            assertEquals("Email · Datapunk Lake", session.page.title());
+            assertEquals("Emails · Datapunk Lake", session.page.title());
             assertEquals(List.of(), requests);
         }
     }

@@ -11,7 +11,9 @@ import datapunk.lake.acceptance.support.Screen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -76,6 +78,36 @@ class NavigationIT extends BrowserTestCase {
             session.expecting("401").page.keyboard().press("Enter");
             assertThat(menus).hasCount(0);
         }
+    }
+
+    @Test
+    void eachKindHasOneNameAndOneCountOnAllPages() {
+        BrowserSession session = signIn(Screen.DESKTOP);
+        Map<String, String> counts = new LinkedHashMap<>();
+        counts.put("Photos", session.go("#/photos").byTestId("photo-total").innerText());
+        for (String topic : List.of("web", "posts", "notes", "appointments", "music", "films")) {
+            String count =
+                    session.go("#/browse/" + topic).byTestId("topic-total").innerText();
+            counts.put(session.page.locator("h1").innerText(), count);
+        }
+        String emails = session.go("#/search?kind=message").page.locator("h1").innerText();
+        counts.put("Emails", emails.replace("results", "emails").strip());
+        session.go("#/documents");
+        long files = lake.client.summary().getJsonObject("features").getLong("document");
+        session.checkPage("counts-documents");
+        session.byTestId("unlisted").getByText("Show all imported files").click();
+        assertThat(session.page.locator("h1")).containsText(files + " results");
+        counts.put("Documents", files + " documents");
+
+        Locator stored = session.go("#/settings/data").byTestId("stored-kinds").locator("li");
+        counts.forEach((name, count) -> assertThat(stored.filter(
+                        new Locator.FilterOptions().setHasText(Pattern.compile("^" + name + " " + count + "[, ]"))))
+                .hasCount(1));
+        session.checkPage("counts-stored");
+        Locator imported = session.go("#/add").page.locator("table.here");
+        counts.keySet().removeAll(List.of("Music", "Films and videos"));
+        counts.forEach((name, count) -> assertThat(imported).containsText(name + count));
+        session.checkPage("counts-imported");
     }
 
     @Test

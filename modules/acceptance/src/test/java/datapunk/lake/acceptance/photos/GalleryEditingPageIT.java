@@ -85,9 +85,9 @@ class GalleryEditingPageIT extends BrowserTestCase {
             session.button("Add to album").click();
             session.page.getByLabel("Name of the album").fill("Mr. Otter");
             session.button("Save").click();
-            session.awaitText("1 item added to an album");
+            session.awaitText("1 photo added to an album");
             session.go("#/photos?view=albums").page.getByText("Mr. Otter").click();
-            assertThat(session.byTestId("photo-total")).hasText("1 item");
+            assertThat(session.byTestId("photo-total")).hasText("1 photo");
             session.button("Delete album").click();
             assertThat(session.byTestId("albums").locator("li")).hasCount(1);
         }
@@ -116,9 +116,9 @@ class GalleryEditingPageIT extends BrowserTestCase {
                         zip.getInputStream(zip.getEntry("p5.jpg")).readAllBytes());
             }
             session.byTestId("hide-item").click();
-            assertThat(session.byTestId("photo-total")).hasText("5 items");
+            assertThat(session.byTestId("photo-total")).hasText("5 photos");
             session.button("Undo").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 items");
+            assertThat(session.byTestId("photo-total")).hasText("8 photos");
 
             tile(session, "p5.jpg").click();
             assertViewing(session, "p5.jpg");
@@ -126,7 +126,7 @@ class GalleryEditingPageIT extends BrowserTestCase {
             assertViewing(session, "p4.jpg");
             assertThat(session.byTestId("photo-number")).hasText("2 of 7");
             session.button("Undo").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 items");
+            assertThat(session.byTestId("photo-total")).hasText("8 photos");
         }
     }
 
@@ -136,9 +136,9 @@ class GalleryEditingPageIT extends BrowserTestCase {
             assertThat(session.byTestId("albums")).containsText("<b>Coast</b>");
             session.assertAccessible();
             session.byTestId("albums").locator("a").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 items");
+            assertThat(session.byTestId("photo-total")).hasText("8 photos");
             session.awaitText("Favourites").click();
-            assertThat(session.byTestId("photo-total")).hasText("1 item");
+            assertThat(session.byTestId("photo-total")).hasText("1 photo");
             tile(session, "p1.jpg").click();
             session.byTestId("open-info").click();
             for (String fact : List.of("EOS 6D", "\u0192/2.8", "640 \u00d7 480", "<b>Coast</b>")) {

@@ -60,7 +60,7 @@ class PhotosPageIT extends BrowserTestCase {
     @Test
     void theGalleryOpensTheViewerWithTheKeyboard() throws IOException {
         try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
-            assertThat(session.byTestId("photo-total")).hasText(PhotoLibrary.TOTAL + " items");
+            assertThat(session.byTestId("photo-total")).hasText(PhotoLibrary.TOTAL + " photos");
             assertThat(tile(session, "tram.jpg").locator("img")).isVisible();
             assertThat(tile(session, "broken.jpg")).containsText("The file is damaged.");
             assertThat(tile(session, "old399.jpg")).containsText("Only the metadata was imported");
@@ -145,7 +145,7 @@ class PhotosPageIT extends BrowserTestCase {
                         .hasCount(4);
                 session.awaitIdle().assertAccessible();
                 session.awaitText("Show all 4").click();
-                assertThat(session.byTestId("photo-total")).hasText("4 items");
+                assertThat(session.byTestId("photo-total")).hasText("4 photos");
                 session.assertAccessible();
 
                 session.go("#/years/2021");
