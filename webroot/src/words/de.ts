@@ -22,6 +22,7 @@ import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
 import { ask } from './de-ask'
+import { periods } from './de-periods'
 import { quotes } from './de-quotes'
 import { vitals } from './de-vitals'
 import { accounts } from './de-accounts'
@@ -365,6 +366,8 @@ export const de: Words = {
     globe: 'Globus mit den Reisen dieses Jahres.',
     saved: 'Bild gespeichert',
   },
+
+  periods,
 
   memories: {
     otherYears: (date) => `${date} in anderen Jahren`,

@@ -22,6 +22,7 @@ import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
 import { ask } from './en-ask'
+import { periods } from './en-periods'
 import { quotes } from './en-quotes'
 import { vitals } from './en-vitals'
 import { accounts } from './en-accounts'
@@ -362,6 +363,8 @@ export const en = {
     globe: 'Globe showing this year’s trips.',
     saved: 'Image saved',
   },
+
+  periods,
 
   memories: {
     otherYears: (date: string) => `${date} in other years`,
