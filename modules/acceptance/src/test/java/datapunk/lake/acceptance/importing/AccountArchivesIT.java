@@ -8,7 +8,7 @@ import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.app.output.LedgerPrinter;
-import datapunk.lake.app.output.LedgerTable;
+import datapunk.lake.app.output.LedgerSummary;
 import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -76,7 +76,7 @@ final class AccountArchivesIT {
     }
 
     private static String print(JsonObject report) {
-        return String.join("\n", LedgerTable.lines(report, 300));
+        return String.join("\n", LedgerSummary.format(report, 300, 10));
     }
 
     private static Path exportDawarich(int points, String place, String trip) throws IOException {
@@ -124,8 +124,9 @@ final class AccountArchivesIT {
                         .flatMap(i -> Stream.of("days/" + i + ".json", "{'mood':'" + "a".repeat(100 * i - 11) + "'}"))
                         .toArray(String[]::new));
         for (JsonObject report : List.of(lake.load(archive), lake.load(archive))) {
-            List<String> lines =
-                    LedgerTable.lines(report, 300).stream().map(String::strip).toList();
+            List<String> lines = LedgerSummary.format(report, 300, 10).stream()
+                    .map(String::strip)
+                    .toList();
             assertTrue(
                     lines.get(1).startsWith("Most of the data in diary.zip was not understood. 2.8 kB of 2.8 kB"),
                     lines.get(1));

@@ -158,6 +158,15 @@ class CliIT {
                 String link = program.run("link", "--json").json().getString("url");
                 assertTrue(link.matches("http://localhost:" + port + "/#code=[\\w-]{22}"), link);
                 String imported = program.run("import", good().toString()).out();
+                assertTrue(
+                        imported.strip()
+                                .startsWith(
+                                        "Imported 2 points.\n  Rejected 1 record (latitude-out-of-range) in good.json.\n"),
+                        imported);
+                assertFalse(imported.contains("superseded"), imported);
+                String report =
+                        program.run("import", "--report", good().toString()).out();
+                assertTrue(report.contains("already had 2 points.") && report.contains("superseded"), report);
                 assertTrue(imported.contains("Your map: http://localhost:" + port + "/#code="), imported);
                 try (var other = new LakeProgram(folder.resolve("other"), database.url())) {
                     sentence(

@@ -2,12 +2,15 @@ package datapunk.lake.acceptance.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
+import datapunk.lake.app.output.LedgerSummary;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +111,19 @@ class NavigationIT extends BrowserTestCase {
         counts.keySet().removeAll(List.of("Music", "Films and videos"));
         counts.forEach((name, count) -> assertThat(imported).containsText(name + count));
         session.checkPage("counts-imported");
+
+        JsonObject sample = lake.client.imports().stream()
+                .map(JsonObject.class::cast)
+                .filter(one -> one.getBoolean("sample"))
+                .findAny()
+                .orElseThrow();
+        String sentence = LedgerSummary.format(sample, 1000, 0).getFirst();
+        List<String> phrases = List.of(sentence.split(", "));
+        assertTrue(phrases.size() > 10, sentence);
+        // The page has a row of points for each source, and none for the other records.
+        phrases.subList(1, phrases.size() - 1)
+                .forEach(phrase -> assertThat(imported.getByText(phrase, new Locator.GetByTextOptions().setExact(true)))
+                        .isVisible());
     }
 
     @Test

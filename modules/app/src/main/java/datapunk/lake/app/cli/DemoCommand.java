@@ -58,7 +58,7 @@ final class DemoCommand implements Callable<Integer> {
                     return id;
                 });
             });
-            LedgerPrinter.print(out, ledger);
+            LedgerPrinter.printSummary(out, ledger);
             code = LedgerPrinter.anyUnreadable(ledger) ? 1 : 0;
             if (options.json) {
                 System.out.println(LedgerPrinter.json(ledger).encode());

@@ -1,11 +1,13 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;
 
 /** Prints a ledger for people and for programs. */
 public final class LedgerPrinter {
+    private static final int SUMMARY_LIMIT = 10;
     private static final Set<String> FILE_FIELDS = Set.of(
             "path",
             "format",
@@ -50,8 +52,17 @@ public final class LedgerPrinter {
         return failed;
     }
 
-    /** Prints the balance of every file. */
-    public static void print(Terminal out, JsonObject ledger) {
+    /** Prints the summary, and how to get the full report. */
+    public static void printSummary(Terminal out, JsonObject ledger) {
+        out.say("");
+        LedgerSummary.format(ledger, out.width(), SUMMARY_LIMIT).forEach(out::say);
+        out.say("For the full report, run: " + CommandName.with("imports " + ledger.getString("id")));
+    }
+
+    /** Prints the summary with all its notes, and the balance of every file. */
+    public static void printReport(Terminal out, JsonObject ledger) {
+        out.say("");
+        LedgerSummary.format(ledger, out.width(), Integer.MAX_VALUE).forEach(out::say);
         out.say("");
         LedgerTable.lines(ledger, out.width()).forEach(out::say);
     }

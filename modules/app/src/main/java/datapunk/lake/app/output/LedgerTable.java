@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A ledger as a table: one line per file with its balance, and messages about the file beneath it. Files that the lake
- * does not read are summed up in one line, and so are all files beyond a readable number.
+ * A ledger as a table: one line per file with its balance, and its rejected records beneath it. Files beyond a
+ * readable number are summed up in one line. Messages are in the {@link LedgerSummary}.
  */
-public final class LedgerTable {
+final class LedgerTable {
     private static final List<String> COUNTS = List.of("read", "stored", "duplicate", "superseded", "rejected");
     private static final List<String> SIGNS = List.of("  ", " = ", " + ", " + ", " + ");
     private static final int ROWS = 60;
@@ -28,7 +27,6 @@ public final class LedgerTable {
     private final JsonObject ledger;
     private final int width;
     private final List<JsonObject> rows = new ArrayList<>();
-    private final List<JsonObject> unread = new ArrayList<>();
     private final JsonObject remainder = new JsonObject();
     private final int[] columns = new int[COUNTS.size()];
     private final List<String> lines = new ArrayList<>();
@@ -40,27 +38,21 @@ public final class LedgerTable {
     }
 
     /** The lines of the table. @param ledger as JSON from the API @param width characters per line */
-    public static List<String> lines(JsonObject ledger, int width) {
+    static List<String> lines(JsonObject ledger, int width) {
         var table = new LedgerTable(ledger, width);
         table.sort();
         table.measure();
-        table.head();
         if (!table.rows.isEmpty()) {
             table.body();
         }
-        table.unread();
         return table.lines;
     }
 
     private void sort() {
         for (Object o : ledger.getJsonArray("files", new JsonArray())) {
-            if (!(o instanceof JsonObject file)) {
-                continue;
-            }
-            if (!file.getString("status", "").equals("failed")
-                    && file.getString("format", "").equals("unknown")) {
-                unread.add(file);
-            } else if (isRemarkable(file) || count(file, "read") > 0) {
+            if (o instanceof JsonObject file
+                    && !LedgerSummary.isSkipped(file)
+                    && (isRemarkable(file) || count(file, "read") > 0)) {
                 rows.add(file.copy());
             }
         }
@@ -105,19 +97,6 @@ public final class LedgerTable {
         }
     }
 
-    private void head() {
-        String seconds = ledger.getValue("seconds") instanceof Number n && ledger.getString("finished") != null
-                ? " in " + TextFormat.seconds(n.doubleValue())
-                : "";
-        lines.add("Import " + ledger.getString("id") + ": " + ledger.getString("status") + seconds
-                + (Boolean.TRUE.equals(ledger.getBoolean("sample")) ? " (sample)" : ""));
-        lines.addAll(FindingLines.format(ledger, width));
-        String message = message(ledger);
-        if (message != null && rows.stream().noneMatch(row -> message.equals(message(row)))) {
-            lines.addAll(TextFormat.wrap(message, "  ", width));
-        }
-    }
-
     private void body() {
         var names = new StringBuilder();
         for (int i = 0; i < columns.length; i++) {
@@ -132,23 +111,8 @@ public final class LedgerTable {
             row(remainder, TextFormat.number(remainingFiles, "more file"), "");
         }
         if (rows.size() + remainingFiles != 1) {
-            row(ledger.copy().putNull("message"), "total", "");
+            row(ledger, "total", "");
         }
-    }
-
-    private void unread() {
-        if (unread.isEmpty()) {
-            return;
-        }
-        var names = unread.stream()
-                .limit(NAMES)
-                .map(file -> name(file.getString("path", "")))
-                .toList();
-        String text = TextFormat.number(unread.size(), "other file")
-                + (unread.size() == 1 ? " was skipped (unsupported format): " : " were skipped (unsupported formats): ")
-                + String.join(", ", names)
-                + (unread.size() > NAMES ? " …" : "");
-        lines.addAll(TextFormat.wrap(text, "  ", width));
     }
 
     private void row(JsonObject counts, String path, String format) {
@@ -162,9 +126,6 @@ public final class LedgerTable {
                 + (full.length() <= nameWidth
                         ? TextFormat.line(full, nameWidth)
                         : TextFormat.line(name(path), nameWidth)));
-        if (message(counts) != null) {
-            lines.addAll(TextFormat.wrap(String.valueOf(message(counts)), "      ", width));
-        }
         if (!options(counts).isEmpty()) {
             lines.add("      read with: " + options(counts));
         }
@@ -179,14 +140,14 @@ public final class LedgerTable {
         }
     }
 
-    /** The name of a file, or of a folder whose files are one content, such as {@code Keep/*}. */
+    /** The name of a file, or of a folder whose files are one content, such as {@code Keep/*} or {@code DCIM/* (photo)}. */
     static String name(String path) {
-        int end = path.endsWith("/*") ? path.length() - 2 : path.length();
+        int end = path.matches("(?s).*/\\*( \\([^/]*\\))?") ? path.lastIndexOf('/') : path.length();
         return path.substring(path.lastIndexOf('/', end - 1) + 1);
     }
 
     private static boolean isRemarkable(JsonObject file) {
-        return message(file) != null || !rejects(file).isEmpty() || count(file, "masked") > 0;
+        return file.getString("message") != null || !rejects(file).isEmpty() || count(file, "masked") > 0;
     }
 
     /** The read options that the user chose for a file, as flags. */
@@ -200,10 +161,6 @@ public final class LedgerTable {
 
     private static JsonArray rejects(JsonObject file) {
         return file.getJsonArray("rejects", new JsonArray());
-    }
-
-    private static @Nullable String message(JsonObject of) {
-        return of.getString("message");
     }
 
     private static long count(JsonObject of, String name) {

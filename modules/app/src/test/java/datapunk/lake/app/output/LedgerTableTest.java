@@ -1,7 +1,6 @@
 package datapunk.lake.app.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonArray;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LedgerTableTest {
     private static final String LONG = "takeout.zip!/Takeout/Location History (Timeline)/Semantic Location History/";
 
-    private static JsonObject file(String path, String format, long stored, long duplicate) {
+    static JsonObject file(String path, String format, long stored, long duplicate) {
         return new JsonObject()
                 .put("path", path)
                 .put("format", format)
@@ -27,7 +26,7 @@ class LedgerTableTest {
                 .putNull("message");
     }
 
-    private static JsonObject ledger(JsonObject... files) {
+    static JsonObject ledger(JsonObject... files) {
         JsonObject ledger = new JsonObject()
                 .put("id", "0197c0de-0000-7000-8000-000000000001")
                 .put("status", "done")
@@ -49,31 +48,21 @@ class LedgerTableTest {
     @Test
     void aFolderThatIsOneContentIsCalledByItsName() {
         assertEquals("Keep/*", LedgerTable.name("takeout.zip!/Takeout/Keep/*"));
+        assertEquals("DCIM/* (photo)", LedgerTable.name("phone/DCIM/* (photo)"));
         assertEquals("History.json", LedgerTable.name("takeout.zip!/Takeout/Chrome/History.json"));
     }
 
     @Test
-    void saysHowLongItTookAndBalancesEveryFileInEightyColumns() {
+    void balancesEveryFileInEightyColumns() {
         List<String> lines = lines(ledger(
                 file("takeout.zip", "zip", 0, 0),
                 file(LONG + "2025/2025_JANUARY.json", "google-semantic", 1_000_000, 7),
                 file(LONG + "2025/2025_FEBRUARY.json", "google-semantic", 12, 0)));
-        assertEquals("Import 0197c0de-0000-7000-8000-000000000001: done in 8.1 s", lines.getFirst());
-        assertEquals(5, lines.size(), lines::toString);
-        assertTrue(lines.get(2).contains("1,000,007 = 1,000,000 +         7 +          0 +        0"), lines::toString);
-        assertTrue(lines.get(2).endsWith("2025_JANUARY.json"), lines::toString);
+        assertEquals(4, lines.size(), lines::toString);
+        assertTrue(lines.get(1).contains("1,000,007 = 1,000,000 +         7 +          0 +        0"), lines::toString);
+        assertTrue(lines.get(1).endsWith("2025_JANUARY.json"), lines::toString);
         assertTrue(lines.getLast().endsWith("  total"), lines::toString);
         assertTrue(lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
-    }
-
-    @Test
-    void filesOfAnArchiveThatAreNotReadTakeOneLine() {
-        List<String> lines = lines(ledger(
-                file("a.zip!/Records.json", "google-records", 3, 0),
-                file("a.zip!/one.html", "unknown", 0, 0).put("message", "This is a web page (HTML)."),
-                file("a.zip!/two.txt", "unknown", 0, 0).put("message", "This is text.")));
-        assertEquals("  2 other files were skipped (unsupported formats): one.html, two.txt", lines.getLast());
-        assertFalse(lines.toString().contains("web page"), lines::toString);
     }
 
     @Test
@@ -84,21 +73,10 @@ class LedgerTableTest {
         }
         files.get(5).put("message", "It ends in the middle.");
         List<String> lines = lines(ledger(files.toArray(JsonObject[]::new)));
-        assertEquals(8, lines.size(), lines::toString);
-        assertTrue(lines.get(3).contains(" 110 ="), lines::toString);
-        assertTrue(lines.get(3).endsWith("2015 (11 files)"), lines::toString);
-        assertTrue(lines.get(6).endsWith("2016 (12 files)"), lines::toString);
-    }
-
-    @Test
-    void aFileThatCouldNotBeReadSaysWhyOnce() {
-        JsonObject failed =
-                file("a.pdf", "unknown", 0, 0).put("status", "failed").put("message", "This is a PDF.");
-        List<String> lines = lines(ledger(failed).put("status", "failed").put("message", "This is a PDF."));
-        assertEquals(
-                1,
-                lines.stream().filter(line -> line.contains("This is a PDF.")).count(),
-                lines::toString);
+        assertEquals(6, lines.size(), lines::toString);
+        assertTrue(lines.get(2).contains(" 110 ="), lines::toString);
+        assertTrue(lines.get(2).endsWith("2015 (11 files)"), lines::toString);
+        assertTrue(lines.get(4).endsWith("2016 (12 files)"), lines::toString);
     }
 
     @Test

@@ -69,6 +69,9 @@ public final class ImportCommand implements Callable<Integer> {
             })
     private List<String> without = List.of();
 
+    @Option(names = "--report", description = "Print the full report, with the counts of each file.")
+    private boolean report;
+
     @Mixin
     private ReadFlags readFlags = new ReadFlags();
 
@@ -145,7 +148,11 @@ public final class ImportCommand implements Callable<Integer> {
         JsonObject ledger = new ImportRun(lake, out, interruptedMessage)
                 .follow(client -> client.startImportOf(
                         paths.stream().map(Locations::absolute).toList(), without, readOptions));
-        LedgerPrinter.print(out, ledger);
+        if (report) {
+            LedgerPrinter.printReport(out, ledger);
+        } else {
+            LedgerPrinter.printSummary(out, ledger);
+        }
         CopyNotice.of(ledger).ifPresent(out::say);
         if (options.json) {
             System.out.println(LedgerPrinter.json(ledger).encode());

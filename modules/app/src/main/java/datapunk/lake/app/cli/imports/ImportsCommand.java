@@ -110,7 +110,7 @@ public final class ImportsCommand implements Callable<Integer> {
             System.out.println(ledger.copy().put("quarantine", quarantine).encode());
             return;
         }
-        LedgerPrinter.print(out, ledger);
+        LedgerPrinter.printReport(out, ledger);
         if (quarantine.getLong("total") > 0) {
             out.say("");
             out.say("Rejected records: " + TextFormat.number(quarantine.getLong("total"), "record"));

@@ -82,7 +82,13 @@ public final class RemoveCommand implements Callable<Integer> {
             out.say("This removes:");
         }
         for (String code : records.fieldNames()) {
-            String name = code.equals("fix") ? "points" : code.replace('_', ' ');
+            String name = switch (code) {
+                case "fix" -> "points";
+                case "message" -> "emails";
+                case "chat" -> "chat messages";
+                case "event" -> "appointments";
+                default -> code.replace('_', ' ');
+            };
             out.say("  " + name + ": " + TextFormat.number(records.getLong(code), "record"));
         }
         preview.getJsonArray("placeFiles").forEach(path -> out.say("  the whole document " + path));

@@ -95,7 +95,7 @@ public final class RereadCommand implements Callable<Integer> {
                 }
                 String started = queued.remove();
                 JsonObject ledger = new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> started);
-                LedgerPrinter.print(out, ledger);
+                LedgerPrinter.printSummary(out, ledger);
                 ledgers.add(LedgerPrinter.json(ledger));
                 result = LedgerPrinter.anyUnreadable(ledger) ? 1 : result;
             }
