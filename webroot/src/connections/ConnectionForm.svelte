@@ -28,6 +28,9 @@
   let chosen = $state.raw(old?.folders.length ? old.folders : undefined)
   let found = $state.raw<Folder[]>()
   let problem = $state.raw<{ code: string | undefined; detail: string }>()
+  /** The switch is folded away until an error asks for it, and stays in view while it is on. */
+  let offersUnencrypted = $state(!!old?.allowUnencrypted || old?.problem?.code === 'tls-required')
+  let showsMore = $state((old?.kind === 'ics' && !!old.user) || old?.problem?.code === 'tls-failed')
   let busy = $state(false)
   let element: HTMLFormElement
 
@@ -64,6 +67,8 @@
     await signInAndRun(work).catch((e: unknown) => {
       problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }
       if (problem.code === 'sign-in-expired') signedIn = undefined
+      offersUnencrypted ||= problem.code === 'tls-required'
+      showsMore ||= problem.code === 'tls-failed'
     })
     busy = false
   }
@@ -83,6 +88,10 @@
   {:else}
     <label>{s.password}<input class="input" type="password" bind:value={form.password} required={!isIcs && !keepsSecret} placeholder={keepsSecret ? s.unchanged : ''} autocomplete="new-password" /></label>
   {/if}
+{/snippet}
+
+{#snippet unencrypted()}
+  <label class="check"><input type="checkbox" bind:checked={form.allowUnencrypted} />{s.unencrypted}</label>
 {/snippet}
 
 <form bind:this={element} {onsubmit} autocomplete="off" spellcheck="false" data-testid="connection-form">
@@ -106,13 +115,13 @@
     <p class="dim small">{s.sinceHint}</p>
   {/if}
   <label>{s.name}<input class="input" bind:value={form.name} maxlength="100" /></label>
-  <details open={old?.kind === 'ics' && !!old.user}>
+  <details bind:open={showsMore}>
     <summary class="link">{s.more}</summary>
     {#if isIcs}{@render credentials()}{/if}
     {#if form.kind === 'imap'}<label class="check"><input type="checkbox" bind:checked={usesOauth} />{s.useOauth}</label>{/if}
     {#if usesOauth}<label>{s.tenant}<input class="input" bind:value={client.tenant} placeholder="common" autocapitalize="off" /></label>{/if}
     <label>{s.certificate}<textarea class="input" rows="3" bind:value={form.certificate}></textarea></label>
-    <label class="check"><input type="checkbox" bind:checked={form.allowUnencrypted} />{s.unencrypted}</label>
+    {#if !offersUnencrypted}{@render unencrypted()}{/if}
   </details>
   {#if !isIcs && (found || chosen)}
     <fieldset>
@@ -127,6 +136,7 @@
     <DeviceSignIn bind:this={signIn} />
     {#if busy}{needsSignIn ? s.awaitingSignIn : s.contacting}{:else if problem}<SyncProblem {...problem} />{:else if chosen?.length === 0}{s.noFolder}{:else if found}{s.works}{/if}
   </div>
+  {#if offersUnencrypted}{@render unencrypted()}{/if}
   <p class="actions">
     <button class="button primary" disabled={chosen?.length === 0}>{needsSignIn ? s.signIn : old ? s.save : s.connect}</button>
     <button class="button" type="button" onclick={test}>{isIcs ? s.test : s.testAndChoose}</button>

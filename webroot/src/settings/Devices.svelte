@@ -26,6 +26,9 @@
   /** The latest one first, those of others last. */
   const lastDay = (d: Device) => carried.findLast((c) => c.device === d.id)?.to ?? ''
   const sorted = $derived(devices?.toSorted((a, b) => lastDay(b).localeCompare(lastDay(a))))
+  /** A live device gives its name to the devices in its data, followed by the sender if it has several. */
+  const isLive = (d: Device) => !!live.all?.some(({ name }) => d.label === name || d.label.startsWith(`${name} (`))
+  const past = $derived(sorted?.filter((d) => !isLive(d)) ?? [])
 
   const troubled = $derived(live.all?.filter((d) => troubleOf(d, live.now)).map((d) => d.name) ?? [])
 
@@ -42,12 +45,13 @@
   }
 </script>
 
-<Section title={s.devices} items={sorted} none={s.devicesNone}>
-  {#snippet row(d)}
-    {@const years = yearsOf(d)}
-    <span class="what"><Smartphone size={20} strokeWidth={1.75} aria-hidden="true" /><span>{deviceName(d)} <span class="dim">{years ? s.withYou(years) : s.notWithYou}</span></span></span>
-    {#if !years}<button class="link" disabled={busy === d.id} aria-label="{s.itWasMe}: {deviceName(d)}" onclick={() => carry(d)}>{s.itWasMe}</button>{/if}
-  {/snippet}
+{#snippet row(d: Device)}
+  {@const years = yearsOf(d)}
+  <span class="what"><Smartphone size={20} strokeWidth={1.75} aria-hidden="true" /><span>{deviceName(d)} <span class="dim">{years ? s.withYou(years) : s.notWithYou}</span></span></span>
+  {#if !years}<button class="link" disabled={busy === d.id} aria-label="{s.itWasMe}: {deviceName(d)}" onclick={() => carry(d)}>{s.itWasMe}</button>{/if}
+{/snippet}
+
+<Section title={s.devices} items={sorted?.filter(isLive)} {row}>
   <div class="line">
     <span>{connectedText(live.all ?? [])} {#if troubled.length}<span class="dim">{w.live.lookAt(w.list(troubled))}</span>{/if}</span>
     <a class="link" href="#/devices">{live.all?.length ? s.show : w.live.connect.title}</a>
@@ -56,6 +60,9 @@
     <div class="line"><span>{w.pages[page]} <span class="dim">{w[page].teaser}</span></span><a class="link" href="#/{page}" aria-label="{s.show}: {w.pages[page]}">{s.show}</a></div>
   {/each}
 </Section>
+{#if past.length}
+  <Section title={s.pastDevices} items={past} {row}><p class="line small dim">{s.pastDevicesText}</p></Section>
+{/if}
 
 <style>
   .what {

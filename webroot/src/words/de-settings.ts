@@ -131,7 +131,8 @@ export const settings: typeof import('./en-settings').settings = {
   years: (from, to) => (to === undefined ? `seit ${from}` : from === to ? `${from}` : `${from} bis ${to}`),
 
   devices: 'Geräte',
-  devicesNone: 'Hier erscheinen Handys und Uhren, die deine Daten aufgezeichnet haben.',
+  pastDevices: 'Frühere Geräte',
+  pastDevicesText: 'Sie haben importierte Daten aufgezeichnet oder sind nicht mehr verbunden.',
   device: (label) => `Gerät ${label}`,
   deviceWithoutName: 'Unbenanntes Gerät',
   withYou: (years) => `genutzt ${years}`,

@@ -133,7 +133,8 @@ export const settings = {
   years: (from: number, to: number | undefined) => (to === undefined ? `since ${from}` : from === to ? `${from}` : `${from} to ${to}`),
 
   devices: 'Devices',
-  devicesNone: 'Phones and watches that recorded your data appear here.',
+  pastDevices: 'Past devices',
+  pastDevicesText: 'These recorded data that you imported, or are no longer connected.',
   device: (label: string) => `Device ${label}`,
   deviceWithoutName: 'Unnamed device',
   withYou: (years: string) => `used ${years}`,

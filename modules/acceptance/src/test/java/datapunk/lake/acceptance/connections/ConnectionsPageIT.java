@@ -6,16 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.MockAuthority;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The settings of connections and the list of their imports, with a real mail server. */
 @Tag("smoke")
@@ -39,8 +43,7 @@ class ConnectionsPageIT extends BrowserTestCase {
             form.getByLabel("User name").fill("nora");
             password.fill(Dovecot.PASSWORD);
             password.press("Enter");
-            session.awaitText("The secure connection failed.");
-            session.awaitText("More options").click();
+            session.awaitText("No secure connection to");
             form.getByLabel("Trusted certificate")
                     .fill(Files.readString(server.keys().certificate()));
             session.button("Test and choose folders").click();
@@ -114,6 +117,40 @@ class ConnectionsPageIT extends BrowserTestCase {
             assertThat(row).hasAttribute("data-state", "synced");
         } finally {
             lake.database().execute("delete from connection where name = 'Outlook'");
+        }
+    }
+
+    @Test
+    void anErrorHasOneReasonAndItsSwitchAndImportedPhonesArePastDevices(@TempDir Path folder) throws IOException {
+        load(Files.writeString(folder.resolve("Records.json"), """
+                {"locations": [{"latitudeE7": 520000000, "longitudeE7": 50000000, "deviceTag": 77, "timestamp": "2019-05-01T12:00:00Z"}]}"""));
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.start();
+        try (BrowserSession session = open(Screen.PHONE).expecting("Failed to load resource")) {
+            session.page.navigate(lake.link());
+            session.awaitIdle().go("#/settings/connections");
+            assertThat(session.page.locator("section:has(> h2:text-is('Past devices')) li"))
+                    .containsText("77");
+            assertThat(session.page.locator("section:has(> h2:text-is('Devices')) li"))
+                    .hasCount(0);
+            session.awaitText("Past devices").scrollIntoViewIfNeeded();
+            session.checkPage("past-devices");
+
+            session.button("Add a connection").click();
+            Locator form = session.byTestId("connection-form");
+            form.getByLabel("Type").selectOption("ics");
+            form.getByLabel("Address of the calendar")
+                    .fill("http://127.0.0.1:" + server.getAddress().getPort() + "/gone.ics");
+            Locator allow = form.getByLabel("Allow unencrypted");
+            assertThat(allow).isHidden();
+            session.button("Test").click();
+            assertThat(form.getByTestId("connection-problem")).containsText("or allow unencrypted connections.");
+            allow.check();
+            session.checkPage("connection-unencrypted");
+            session.button("Test").click();
+            assertThat(form.getByTestId("connection-problem")).hasText("The server has nothing at this address.");
+        } finally {
+            server.stop(0);
         }
     }
 
