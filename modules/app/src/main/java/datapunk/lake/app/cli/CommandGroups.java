@@ -15,7 +15,7 @@ final class CommandGroups {
     }
 
     static final List<Group> ALL = List.of(
-            new Group("Everyday commands", "up stop status link import search day backup demo"),
+            new Group("Everyday commands", "up stop status link import sources search day backup demo"),
             new Group("Add data", "connections devices immich watch imports pause resume reread undo"),
             new Group("Explore and share", "year people documents listening ask geofences family share export"),
             new Group("Correct and delete", "edit items delete remove"),

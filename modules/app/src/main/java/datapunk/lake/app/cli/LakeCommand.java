@@ -34,6 +34,7 @@ import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.cli.share.ShareCommand;
+import datapunk.lake.app.cli.sources.SourcesCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Spec;
             ServiceCommand.class,
             ImportCommand.class,
             ImportsCommand.class,
+            SourcesCommand.class,
             WatchCommand.class,
             ConnectionsCommand.class,
             ImmichCommand.class,

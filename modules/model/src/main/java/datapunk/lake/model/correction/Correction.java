@@ -127,7 +127,10 @@ public sealed interface Correction {
      *
      * @param interval 0 if no new data is expected
      */
-    record SetSource(String source, Optional<Boolean> ended, Optional<Integer> interval) implements Correction {}
+    record SetSource(String source, Optional<Boolean> ended, Optional<Integer> interval) implements Correction {
+        /** The longest interval, in days. */
+        public static final int LONGEST_INTERVAL = 3650;
+    }
 
     /** Sets the text of a note. The newest one for a subject counts, and an empty text deletes the note. */
     record SetNote(NoteSubject subject, String text) implements Correction {}

@@ -100,9 +100,7 @@ public final class CorrectionJson {
                 kind(isSame ? "link-person" : "unlink-person")
                         .put("person", person)
                         .put("other", other);
-            case SetBirthday(Optional<BirthDate> birthday) ->
-                kind("set-birthday")
-                        .put("birthday", birthday.map(BirthDate::text).orElse(""));
+            case SetBirthday set -> of(set);
             case Correction.SetSource set -> SourceEditJson.write(set);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
@@ -121,6 +119,11 @@ public final class CorrectionJson {
                                                 .put("time", text(point.time())))
                                         .toList()));
         };
+    }
+
+    private static JsonObject of(SetBirthday set) {
+        return kind("set-birthday")
+                .put("birthday", set.birthday().map(BirthDate::text).orElse(""));
     }
 
     /** Writes the fields that identify the subject of a note. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 /** Reads and writes the correction {@code set-source}. */
 final class SourceEditJson {
     private static final String KIND = "set-source";
-    private static final int LONGEST_INTERVAL = 3650;
 
     private SourceEditJson() {}
 
@@ -36,8 +35,10 @@ final class SourceEditJson {
         };
         Optional<Integer> interval = switch (json.getValue("interval")) {
             case null -> Optional.empty();
-            case Integer days when days >= 0 && days <= LONGEST_INTERVAL -> Optional.of(days);
-            default -> throw malformed("interval must be a whole number of days from 0 to " + LONGEST_INTERVAL + ".");
+            case Integer days when days >= 0 && days <= SetSource.LONGEST_INTERVAL -> Optional.of(days);
+            default ->
+                throw malformed(
+                        "interval must be a whole number of days from 0 to " + SetSource.LONGEST_INTERVAL + ".");
         };
         if (ended.isEmpty() && interval.isEmpty()) {
             throw malformed("set-source needs ended or interval.");
