@@ -28,6 +28,7 @@
 
   /** Each page is a chunk of its own, so that the first one comes fast. */
   const PAGES: Record<Page, () => Promise<{ default: Component }>> = {
+    today: () => import('./pages/TodayPage.svelte'),
     life: () => import('./pages/HomePage.svelte'),
     day: () => import('./pages/DayPage.svelte'),
     map: () => import('./pages/MapPage.svelte'),
@@ -51,6 +52,7 @@
     browse: () => import('./pages/BrowsePage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),
+    sources: () => import('./pages/SourcesPage.svelte'),
     devices: () => import('./pages/DevicesPage.svelte'),
     settings: () => import('./pages/SettingsPage.svelte'),
     status: () => import('./pages/StatusPage.svelte'),
@@ -75,7 +77,7 @@
   onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
-    document.title = `${[linkTo(router.route).name, ['browse', 'mail', 'chats', 'people', 'zones', 'settings'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[linkTo(router.route).name, ['browse', 'mail', 'chats', 'people', 'zones', 'settings', 'sources'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   // Browser tests wait until `data-drawn` names the current address. A page's `data-idle` may still be that of the previous one.
@@ -109,7 +111,7 @@
     document.getElementById('main')?.focus()
   }
 
-  const GO: Record<string, Page> = { l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', f: 'photos', e: 'mail', n: 'chats', o: 'people', v: 'vitals', d: 'documents', a: 'add', s: 'settings', h: 'status', c: 'cache' }
+  const GO: Record<string, Page> = { j: 'today', l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', f: 'photos', e: 'mail', n: 'chats', o: 'people', v: 'vitals', d: 'documents', a: 'add', s: 'settings', h: 'status', c: 'cache' }
 
   function onKeydown(e: KeyboardEvent) {
     if (e.key === 'z' && (e.ctrlKey || e.metaKey) && !isTyping(e.target)) {

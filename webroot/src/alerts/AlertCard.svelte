@@ -7,7 +7,7 @@
   import { formatRoute, type Page } from '../logic/url'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
-  import { change } from './alerts.svelte'
+  import { change, readFacts } from './alerts.svelte'
 
   /** An active alert: what is wrong, what to do, and how to mute it. */
   let { alert }: { alert: Alert } = $props()
@@ -16,13 +16,13 @@
   const PAGES: Partial<Record<RuleName, Page>> = {
     'import-failed': 'add', 'import-stuck': 'add', 'import-rejects': 'add', 'device-silent': 'devices', 'live-rejects': 'devices',
     'quorum-lost': 'cluster', 'replica-lagging': 'cluster', 'replica-down': 'cluster', 'shard-unreachable': 'cluster',
-    'connection-failing': 'settings',
+    'connection-failing': 'settings', 'export-due': 'sources',
   }
   const SILENCES = { hour: 60, day: 1440, week: 10_080 } as const
   const s = w.settings.alerts
 
   const words = $derived(s.rules[alert.rule])
-  const title = $derived(words.title(alert.parameters))
+  const title = $derived(words.title(readFacts(alert)))
   const firing = $derived(alert.state === 'firing')
   const critical = $derived(alert.severity === 'critical')
   const Icon = $derived(!firing ? BellOff : critical ? OctagonAlert : TriangleAlert)
@@ -40,7 +40,7 @@
   <div>
     <h2>{title}</h2>
     <p class="dim small">{status} · {s.since(dateTime(alert.started))}</p>
-    <p class="text">{words.detail(alert.parameters)} {words.advice}</p>
+    <p class="text">{words.detail(readFacts(alert))} {words.advice}</p>
     <div class="tools">
       <a class="button" href={formatRoute(page === 'devices' ? { page, id: alert.parameters.device } : page === 'settings' ? { page, id: 'connections' } : { page })} aria-label="{s.details}: {title}">{s.details}</a>
       {#if firing}

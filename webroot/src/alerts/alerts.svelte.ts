@@ -1,5 +1,6 @@
 import { type Alert, alertOverview } from '../api/alerts'
 import { errorText } from '../api/http'
+import { nameSource } from '../logic/coverage'
 import { Polled } from '../state/polled.svelte'
 import { toasts } from '../state/toasts.svelte'
 
@@ -8,6 +9,13 @@ const INTERVAL = 30_000
 
 /** Shared by the page and the badge, so that they agree. */
 export const overview = new Polled(alertOverview, INTERVAL)
+
+/** Reads the facts of an alert, with the names of sources in the page's language. */
+export function readFacts({ parameters }: Alert): Alert['parameters'] {
+  const english = parameters.sources ? parameters.names.split(', ') : []
+  const ids = parameters.sources?.split(', ') ?? []
+  return ids.length === english.length ? { ...parameters, names: ids.map((id, index) => nameSource(id, english[index])).join(', ') } : parameters
+}
 
 /** The alerts in these states, critical ones first, and otherwise the newest. */
 export const alertsIn = (...states: Alert['state'][]): Alert[] =>

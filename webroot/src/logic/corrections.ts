@@ -1,6 +1,7 @@
 import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
 import { clock, type DayNumber, dayOf, longDay } from '../words/format'
+import { nameSource } from './coverage'
 import { distance } from './geo'
 import { ME } from './people'
 import { sourceName } from './sources'
@@ -97,6 +98,7 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
       return { text: (c['person'] === ME ? w.people.own : w.people).listed[c.kind], people }
     }
     case 'set-birthday': return { text: c.birthday ? w.people.birthday.listed : w.people.birthday.listedRemoved, quote: c.birthday ?? '' }
+    case 'set-source': return { text: w.coverage.listed(c.ended, c.interval), quote: nameSource(c.source ?? '') }
     case 'set-home':
     case 'dismiss-home': return { text: w.lifeEdits.listed[c.kind], quote: describeHome(c, place), days: readDays(c) }
     case 'name-trip':

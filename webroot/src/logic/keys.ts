@@ -14,7 +14,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
     {
       where: k.everywhere,
       keys: [
-        on('?', k.help), on('/', k.search), on('t', k.theme), on('Ctrl Z', k.undo), on('g l', k.life), on('g m', k.map), on('g p', k.places), on('g t', k.trips), on('g y', k.years),
+        on('?', k.help), on('/', k.search), on('t', k.theme), on('Ctrl Z', k.undo), on('g j', w.daily.goTo), on('g l', k.life), on('g m', k.map), on('g p', k.places), on('g t', k.trips), on('g y', k.years),
         on('g f', k.photos), on('g e', k.mail), on('g n', k.chats), on('g o', k.people), on('g v', k.vitals), on('g d', w.documents.goTo),
         on('g a', k.add), on('g s', k.settings), on('g h', k.health), on('g c', k.cache),
       ],

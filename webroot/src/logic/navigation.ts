@@ -1,4 +1,5 @@
 import type { Summary } from '../api/types'
+import type { DayNumber } from '../words/format'
 import type { Page, Route } from './url'
 
 /** Kinds of records that give the Health page something to show. A phone's battery level alone does not. */
@@ -6,7 +7,7 @@ const HEALTH = /^(steps|sleep|workout|weight|height|distance|floors|measure|resp
 
 /** One of the main entries. If it has several pages, it is a menu. */
 export interface MainEntry {
-  name: 'life' | 'map' | 'travel' | 'photos' | 'people' | 'library'
+  name: 'today' | 'life' | 'map' | 'travel' | 'photos' | 'people' | 'library'
   routes: Route[]
 }
 
@@ -29,6 +30,7 @@ export function listMainEntries({ summary, hasTimeline, hasYears, hasDevices, to
   const offer = (pages: Partial<Record<Page, boolean>>): Route[] => (Object.keys(pages) as Page[]).filter((page) => pages[page]).map((page) => ({ page }))
   const browsed = topics.map((id): Route => ({ page: 'browse', id }))
   const entries: MainEntry[] = [
+    { name: 'today', routes: offer({ today: kinds.length > 0 || !!summary?.located }) },
     { name: 'life', routes: offer({ life: true }) },
     { name: 'map', routes: offer({ map: hasTimeline || !!summary?.located }) },
     { name: 'travel', routes: offer({ places: hasTimeline, trips: hasTimeline, countries: hasTimeline, geofences: isTracked }) },
@@ -38,6 +40,15 @@ export function listMainEntries({ summary, hasTimeline, hasYears, hasDevices, to
   ]
   return entries.filter(({ routes }) => routes.length)
 }
+
+export type StartPage = 'today' | 'life'
+
+/** An account with a record of the last days starts on Today. */
+const RECENT_DAYS = 7
+
+/** Picks the page on which the interface opens. @param lastDays the last day of each kind of data, where there is any */
+export const pickStartPage = (chosen: StartPage | undefined, lastDays: (DayNumber | undefined)[], today: DayNumber): StartPage =>
+  chosen ?? (lastDays.some((day) => day !== undefined && day >= today - RECENT_DAYS) ? 'today' : 'life')
 
 /** The groups of the settings page. Sharing has a page of its own. */
 export const SETTINGS_GROUPS = ['general', 'history', 'connections', 'sharing', 'data', 'account'] as const

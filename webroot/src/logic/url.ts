@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'browse', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
+const PAGES = ['today', 'life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'browse', 'search', 'add', 'sources', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The pages that only the administrator may open, besides the status page that links to them. */

@@ -6,6 +6,7 @@
 </script>
 
 <a href="#/settings">{w.pages.settings}</a>
+{#if !lake.isEmpty}<a href="#/sources">{w.pages.sources}</a>{/if}
 <a href="#/devices">{w.pages.devices}</a>
 <a href="#/sharing">{w.pages.sharing}</a>
 {#if !lake.isEmpty}<a href="#/settings/export">{s.export}</a>{/if}

@@ -5,6 +5,7 @@
   import MenuIcon from '@lucide/svelte/icons/menu'
   import Plus from '@lucide/svelte/icons/plus'
   import Search from '@lucide/svelte/icons/search'
+  import Sun from '@lucide/svelte/icons/sun'
   import AlertBadge from '../alerts/AlertBadge.svelte'
   import { availableTopics } from '../browse/topics.svelte'
   import { lake } from '../state/lake.svelte'
@@ -15,8 +16,8 @@
   import Menu from './Menu.svelte'
 
   /** The navigation of a phone: the pages of daily use, and a menu with all the others. */
-  const TABS = [['life', Timeline], ['map', MapIcon], ['search', Search], ['photos', Camera], ['add', Plus]] as const
-  const MAX_TABS = 4
+  const TABS = [['today', Sun], ['life', Timeline], ['map', MapIcon], ['search', Search], ['photos', Camera], ['add', Plus]] as const
+  const MAX_TABS = 5
 
   const entries = $derived(listEntries())
   const tabs = $derived(TABS.filter(([page]) => page === 'search' || page === 'add' || entries.some(({ name }) => name === page)).slice(0, MAX_TABS))

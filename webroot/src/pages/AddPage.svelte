@@ -68,6 +68,7 @@
         <table class="facts here">
           <tbody>{#each here as s, i (i)}<tr><th scope="row">{s.name}</th><td class="dim">{s.years}</td><td>{s.text}</td></tr>{/each}</tbody>
         </table>
+        <p><a class="link" href="#/sources">{w.coverage.link}</a></p>
       {/if}
       {#if earlier.length}
         <h2>{w.add.earlier}</h2>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import AlertCard from '../alerts/AlertCard.svelte'
-  import { alertsIn, change, overview } from '../alerts/alerts.svelte'
+  import { alertsIn, change, overview, readFacts } from '../alerts/alerts.svelte'
   import Receivers from '../alerts/Receivers.svelte'
   import RuleRow from '../alerts/RuleRow.svelte'
   import { type Alert, type AlertRule, checkAlerts } from '../api/alerts'
@@ -30,7 +30,7 @@
 
 {#snippet resolvedRow(alert: Alert)}
   <div class="past" data-testid="resolved-alert">
-    <p>{s.rules[alert.rule].title(alert.parameters)}</p>
+    <p>{s.rules[alert.rule].title(readFacts(alert))}</p>
     <p class="dim small">{dateTime(alert.started)} – {dateTime(alert.resolved ?? alert.started)}</p>
   </div>
 {/snippet}

@@ -21,7 +21,7 @@
 </script>
 
 <header class:new={isNew}>
-  <a class="mark" href="#/life" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
+  <a class="mark" href="#/{lake.startPage}" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
   {#if !isNew}
     <nav aria-label={w.bar.main}>
       {#each listEntries() as { name, routes } (name)}

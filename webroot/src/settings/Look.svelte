@@ -19,4 +19,5 @@
   <div class="line"><span>{s.distances}</span><Choice label={s.distances} value={locale.miles} options={[[false, s.kilometres], [true, s.miles]]} onchoose={(miles) => look.choose({ miles })} /></div>
   <div class="line"><span>{s.clock}</span><Choice label={s.clock} value={locale.hour12} options={[[false, s.hours24], [true, s.hours12]]} onchoose={(hour12) => look.choose({ hour12 })} /></div>
   <div class="line"><span>{s.week}</span><Choice label={s.week} value={locale.firstWeekday} options={weekdays} onchoose={(firstWeekday) => look.choose({ firstWeekday })} /></div>
+  <div class="line"><span>{w.daily.startPage}</span><Choice label={w.daily.startPage} value={look.chosen.startPage} options={[[undefined, w.daily.automatic], ['today', w.pages.today], ['life', w.pages.life]]} onchoose={(startPage) => look.choose({ startPage })} /></div>
 </Section>

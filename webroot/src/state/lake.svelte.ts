@@ -4,14 +4,16 @@ import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
 import type { Frame, Session, Summary } from '../api/types'
 import { ADMINISTRATOR } from '../api/account-storage'
-import { hereOn, today } from '../words/format'
+import { dayOf, hereOn, today } from '../words/format'
 import { Life } from '../logic/life'
+import { pickStartPage, type StartPage } from '../logic/navigation'
 import { pageAfterHandover } from '../logic/shard-link'
 import { codeIn, parseRoute } from '../logic/url'
 import { w } from '../words'
 import { devices } from './devices.svelte'
 import { imports } from './imports.svelte'
 import { invitation } from './invitation.svelte'
+import { look } from './look.svelte'
 import { relocation } from './relocation.svelte'
 import { router } from './router.svelte'
 import { toasts } from './toasts.svelte'
@@ -76,6 +78,11 @@ class Lake {
     return !!s && s.fixes === 0 && Object.values(s.features).every((n) => n === 0)
   }
 
+  get startPage(): StartPage {
+    const lastPoint = this.summary?.last
+    return this.isEmpty ? 'life' : pickStartPage(look.chosen.startPage, [this.history?.last, lastPoint ? dayOf(lastPoint) : undefined], today())
+  }
+
   /** Signs in if the URL has the code of a printed link, loads the session, and opens the live connection. */
   async connect(): Promise<void> {
     const code = codeIn(location.hash)
@@ -127,6 +134,7 @@ class Lake {
     history.replaceState(null, '', movedPage ?? '#/life')
     if (movedPage) router.route = parseRoute(movedPage)
     else router.update({ page: 'life' })
+    router.isAtStart = !movedPage
     try {
       if (!(await invitation.signIn(code, link))) return false
       if (movedPage) relocation.noteArrival()
@@ -149,6 +157,8 @@ class Lake {
       this.#overview = text
       this.hasOnlyPoints = !!overview && !this.life && summary.fixes > 0
       this.loadedAt = Date.now()
+      if (router.isAtStart && this.startPage === 'today') router.update({ page: 'today' })
+      router.isAtStart = false
       if (this.#holds === 0) this.dataVersion++
     } catch (e) {
       this.report(e, () => void this.refresh())

@@ -1,3 +1,4 @@
+import type { StartPage } from '../logic/navigation'
 import { type Choices, localeOf, setLocale } from '../words/locale'
 import { speak } from '../words'
 
@@ -7,6 +8,7 @@ const KEY = 'lake-look'
 
 interface Chosen extends Choices {
   theme?: Theme
+  startPage?: StartPage
 }
 
 function kept(): Chosen {
@@ -19,7 +21,7 @@ function kept(): Chosen {
 
 const prefersLight = matchMedia('(prefers-color-scheme: light)')
 
-/** How the page looks to this person in this browser: theme, language, units and clock. What they did not choose follows the system. */
+/** How the page looks to this person in this browser: theme, language, units, clock and start page. What they did not choose follows the system. */
 class Look {
   chosen = $state.raw<Chosen>(kept())
   theme = $state<Theme>('dark')
@@ -43,7 +45,7 @@ class Look {
     localStorage.setItem(KEY, JSON.stringify(next))
     this.chosen = next
     this.#paint()
-    if (Object.keys(part).some((k) => k !== 'theme')) location.reload()
+    if (Object.keys(part).some((k) => k !== 'theme' && k !== 'startPage')) location.reload()
   }
 
   toggleTheme(): void {

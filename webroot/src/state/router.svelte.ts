@@ -8,10 +8,13 @@ class Router {
   lastMap = $state.raw<Route>({ page: 'map' })
   /** The hash before the latest navigation. */
   previous = ''
+  /** Whether the address has named no page yet, so that the start page can still be chosen. */
+  isAtStart = /^#?\/?$/.test(location.hash)
 
   constructor() {
     this.#rememberMap()
     addEventListener('hashchange', () => {
+      this.isAtStart = false
       this.previous = formatRoute(this.route)
       this.route = parseRoute(location.hash)
       this.#rememberMap()

@@ -1,4 +1,4 @@
-import { bytes, count, dateTime, percentText, plural } from './format'
+import { bytes, count, date, dateTime, percentText, plural } from './format'
 import type { alerts as english } from './en-alerts'
 
 const FOLDERS = { data: 'Datenordners', database: 'Datenbankordners', backup: 'Sicherungsordners', archive: 'Archivordners' }
@@ -136,6 +136,13 @@ export const alerts: typeof english = {
       title: (f) => (f.member ? `Eine Verbindung von ${f.member} schlägt fehl` : `Die Verbindung ${f.name} schlägt fehl`),
       detail: () => 'Neue E-Mails, Termine oder Kontakte können fehlen.',
       advice: 'Das zugehörige Konto sieht die Ursache in den Einstellungen unter Verbindungen.',
+    },
+    'export-due': {
+      name: 'Export fällig',
+      when: 'Ein neuer Export einer Quelle ist so lange fällig.',
+      title: (f) => (f.total === 1 ? `Ein neuer Export ist fällig: ${f.names}` : `Neue Exporte von ${count(f.total)} Quellen sind fällig`),
+      detail: (f) => `Neuere Einträge können fehlen: ${f.names}. Die Erinnerung war für den ${date(f.due)} geplant.`,
+      advice: 'Importiere einen neuen Export oder gib auf der Seite Quellen an, dass die Quelle beendet ist.',
     },
     'shard-unreachable': {
       name: 'Shard nicht erreichbar',

@@ -25,6 +25,8 @@ import { ask } from './de-ask'
 import { periods } from './de-periods'
 import { quotes } from './de-quotes'
 import { vitals } from './de-vitals'
+import { daily } from './de-today'
+import { coverage } from './de-coverage'
 import { accounts } from './de-accounts'
 import { audit } from './de-audit'
 import { apiKeys } from './de-keys'
@@ -96,7 +98,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', countries: 'Tage pro Land', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mails', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', browse: 'Stöbern', documents: 'Dokumente',
+    sources: 'Quellen', today: 'Heute', geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mails', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', browse: 'Stöbern', documents: 'Dokumente',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   },
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
@@ -413,6 +415,8 @@ export const de: Words = {
   importFindings,
   immich,
   vitals,
+  daily,
+  coverage,
   ask,
   quotes,
   apiKeys,

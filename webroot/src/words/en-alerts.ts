@@ -1,5 +1,5 @@
 import type { Schemas } from '../schema'
-import { bytes, count, dateTime, percentText, plural } from './format'
+import { bytes, count, date, dateTime, percentText, plural } from './format'
 
 /** The facts of an alert. Which are present depends on its rule; see docs/operating/alerts.md. */
 export interface AlertFacts {
@@ -20,6 +20,9 @@ export interface AlertFacts {
   lag_mb: number
   shard: string
   member?: string
+  due: string
+  names: string
+  sources?: string
 }
 
 interface RuleWords {
@@ -140,6 +143,13 @@ const rules: Record<Schemas['AlertRuleName'], RuleWords> = {
     title: (f) => (f.member ? `A connection of ${f.member} is failing` : `The connection ${f.name} is failing`),
     detail: () => 'New emails, appointments or contacts may be missing.',
     advice: 'Its account sees the cause in Settings, under Connections.',
+  },
+  'export-due': {
+    name: 'Export due',
+    when: 'A new export of a source has been due for this long.',
+    title: (f) => (f.total === 1 ? `A new export of ${f.names} is due` : `New exports of ${count(f.total)} sources are due`),
+    detail: (f) => `Recent records of ${f.names} may be missing. The reminder was set for ${date(f.due)}.`,
+    advice: 'Import a new export, or say on the Sources page that the source has ended.',
   },
   'shard-unreachable': {
     name: 'Shard unreachable',

@@ -1,6 +1,6 @@
 /** The menus and tabs. */
 export const navigation = {
-  entries: { life: 'Life', map: 'Map', travel: 'Travel', photos: 'Photos', people: 'People', library: 'Library' },
+  entries: { today: 'Today', life: 'Life', map: 'Map', travel: 'Travel', photos: 'Photos', people: 'People', library: 'Library' },
   groups: { general: 'General', history: 'History', connections: 'Connections', sharing: 'Sharing', data: 'Your data', account: 'Account' },
   accountMenu: 'Account menu',
   signedInAs: 'Signed in as',

@@ -25,6 +25,8 @@ import { ask } from './en-ask'
 import { periods } from './en-periods'
 import { quotes } from './en-quotes'
 import { vitals } from './en-vitals'
+import { daily } from './en-today'
+import { coverage } from './en-coverage'
 import { accounts } from './en-accounts'
 import { audit } from './en-audit'
 import { apiKeys } from './en-keys'
@@ -89,7 +91,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', countries: 'Days per country', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Emails', chats: 'Chats', people: 'People', vitals: 'Health', browse: 'Browse', documents: 'Documents',
+    sources: 'Sources', today: 'Today', geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Emails', chats: 'Chats', people: 'People', vitals: 'Health', browse: 'Browse', documents: 'Documents',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   },
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
@@ -410,6 +412,8 @@ export const en = {
   importFindings,
   immich,
   vitals,
+  daily,
+  coverage,
   ask,
   quotes,
   apiKeys,

@@ -76,7 +76,8 @@ final class AlertsVerticle extends VerticleBase {
                         new Outbox(vertx, receiver, receiver.create(vertx, config.trust(), lake.page()), clock))
                 .toList();
         var dispatcher = new Dispatcher(bus, outboxes);
-        var evaluator = new Evaluator(store, new Checks(reads, lake.owner(), lake.host()), dispatcher, now(), interval);
+        var evaluator =
+                new Evaluator(store, new Checks(bus, reads, lake.owner(), lake.host()), dispatcher, now(), interval);
         var actions = new AlertActions(store, outboxes, clock);
         release = () -> dispatcher.close(store);
         Supplier<Future<?>> round = () -> on(rounds, () -> {

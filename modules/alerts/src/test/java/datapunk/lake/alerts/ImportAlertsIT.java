@@ -22,6 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Alerts about real imports and the consumers of their changes. */
 class ImportAlertsIT extends AlertTestCase {
+    private static final String CALENDAR = """
+            BEGIN:VCALENDAR
+            VERSION:2.0
+            BEGIN:VEVENT
+            UID:dentist
+            DTSTART:20230501T100000Z
+            SUMMARY:Dentist
+            END:VEVENT
+            END:VCALENDAR
+            """;
+
     @AutoClose
     private LakeProcess lake;
 
@@ -52,6 +63,33 @@ class ImportAlertsIT extends AlertTestCase {
 
         lake.titlesAfter(Duration.ofDays(31));
         assertEquals(List.of(), lake.overview().alerts(), "the history is pruned");
+    }
+
+    @Test
+    void oneReminderCoversTheExportsOfADayUntilNewerOnesArrive() throws IOException, SQLException {
+        load(lake, "Records.json", records(2023), Ledger.Status.DONE);
+        load(lake, "private.ics", CALENDAR, Ledger.Status.DONE);
+        load(lake, "track.gpx", gpx(3, 0), Ledger.Status.DONE);
+        execute("update import set finished = now() - interval '88 days'");
+        assertEquals(List.of(), lake.titles());
+
+        assertEquals(List.of("New exports of 2 sources are due"), lake.titlesAfter(Duration.ofDays(4)));
+        assertEquals(
+                "appointments, google.timeline",
+                lake.check().getFirst().parameters().texts().get("sources"));
+
+        load(lake, "Records.json", records(2020), Ledger.Status.DONE);
+        assertEquals(List.of("New exports of 2 sources are due"), lake.titles(), "an older export refreshes nothing");
+
+        load(lake, "Records.json", records(2024), Ledger.Status.DONE);
+        assertEquals(List.of("A new export of Appointments is due"), lake.titles());
+        assertEquals(List.of("firing export-due"), inbox.received(lake));
+    }
+
+    private static String records(int year) {
+        return """
+                {"locations":[{"latitudeE7":556700000,"longitudeE7":125700000,"timestamp":"%d-05-01T10:00:00Z"}]}
+                """.formatted(year);
     }
 
     @Test

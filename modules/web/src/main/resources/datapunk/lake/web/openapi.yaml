@@ -6829,7 +6829,7 @@ components:
       description: More may be added.
       enum: [database-down, quorum-lost, disk-filling, backup-overdue, archive-failing, certificate-expiring, device-silent, live-rejects,
         import-failed, import-stuck, import-rejects, consumer-lagging, replica-lagging, replica-down, shard-unreachable,
-        connection-failing]
+        connection-failing, export-due]
     AlertRule:
       type: object
       required: [rule, enabled, threshold, unit, default, min, max, condition]

@@ -2,6 +2,7 @@ package datapunk.lake.alerts.check;
 
 import datapunk.lake.alerts.rule.Rule;
 import datapunk.lake.alerts.rule.Verdict;
+import datapunk.lake.bus.Bus;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import java.nio.file.Path;
@@ -17,19 +18,21 @@ public final class Checks {
     private final ReplicaChecks replicas;
     private final HostChecks host;
     private final ConnectionCheck connections;
+    private final ExportCheck exports;
 
     /**
      * Checks of this database and host.
      *
-     * @param owner whose imports and devices are checked
+     * @param owner whose imports, devices and sources are checked
      */
-    public Checks(Queries.Runner reads, Owner owner, Host host) {
+    public Checks(Bus bus, Queries.Runner reads, Owner owner, Host host) {
         var queries = new Queries(reads, Checks.class);
         this.imports = new ImportChecks(queries, owner);
         this.devices = new DeviceChecks(queries, owner);
         this.consumers = new ConsumerCheck(queries);
         this.replicas = new ReplicaChecks(queries);
         this.connections = new ConnectionCheck(queries, owner);
+        this.exports = new ExportCheck(bus, owner);
         this.host = new HostChecks(host);
     }
 
@@ -68,6 +71,7 @@ public final class Checks {
             case REPLICA_LAGGING -> replicas.lagging(reports, threshold);
             case REPLICA_DOWN -> replicas.down(reports, Duration.ofMinutes(threshold));
             case CONNECTION_FAILING -> connections.findFailing(Duration.ofHours(threshold));
+            case EXPORT_DUE -> exports.findDue(threshold, now);
             case SHARD_UNREACHABLE -> ShardCheck.unreachable(reports, Duration.ofMinutes(threshold));
         };
     }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.alerts.AlertParameters;
 import datapunk.lake.bus.alerts.AlertView.Text;
 import datapunk.lake.model.program.CommandName;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -15,6 +16,7 @@ public final class AlertText {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMMM yyyy, HH:mm z", Locale.ENGLISH);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
 
     private AlertText() {}
 
@@ -131,6 +133,14 @@ public final class AlertText {
                                 : "The connection {name} is failing",
                         "New emails, appointments or contacts may be missing.",
                         "Its account sees the cause in Settings, under Connections.");
+            case EXPORT_DUE ->
+                new Text(
+                        facts.numbers().getOrDefault("total", 1L) == 1
+                                ? "A new export of {names} is due"
+                                : "New exports of {total} sources are due",
+                        "Recent records of {names} may be missing. The reminder was set for {due}.",
+                        "Import a new export. The Sources page says how to get one. If you no longer use a source, run:"
+                                + " {lake} sources end NAME");
             case SHARD_UNREACHABLE ->
                 new Text(
                         "Shard {shard} is unreachable",
@@ -160,6 +170,7 @@ public final class AlertText {
             case "lake" -> CommandName.withoutDirectories();
             case "import" -> text.substring(0, text.indexOf('-'));
             case "last", "started" -> time(Instant.parse(text));
+            case "due" -> DAY.format(LocalDate.parse(text));
             default -> UNPRINTABLE.matcher(text).replaceAll(" ");
         };
     }

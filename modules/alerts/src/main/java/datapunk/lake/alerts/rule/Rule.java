@@ -24,7 +24,8 @@ public enum Rule {
     REPLICA_LAGGING("MB", 256, 1, 1_000_000, "A standby has been at least %s behind for 5 minutes."),
     REPLICA_DOWN("minutes", 5, 0, 1440, "A cluster host has not been replicating for %s."),
     SHARD_UNREACHABLE("minutes", 2, 0, 1440, "Another shard has been unreachable for %s."),
-    CONNECTION_FAILING("hours", 6, 0, 720, "A connection has been failing for %s, or needs its password again.");
+    CONNECTION_FAILING("hours", 6, 0, 720, "A connection has been failing for %s, or needs its password again."),
+    EXPORT_DUE("days", 1, 0, 365, "A new export of a source has been due for %s.");
 
     private final String unit;
     private final long standard;
