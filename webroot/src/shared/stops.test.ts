@@ -15,6 +15,26 @@ it('leaves the airport at home out of the stops, the map and the first day', () 
   expect(stops[0] && topicOf(first, stops[0], true)).toBe('Lisbon')
 })
 
+/** A day of hourly steps, in which `plane` is a flight. */
+function travel(...steps: (keyof typeof LATITUDES | 'plane')[]): SharedDay {
+  const timed = steps.map((step, hour) => ({ step, start: `2025-05-09T1${hour}:00:00Z`, end: `2025-05-09T1${hour + 1}:00:00Z` }))
+  return {
+    ...dayIn(),
+    stays: timed.flatMap(({ step, ...times }) => (step === 'plane' ? [] : dayIn(step).stays.map((stay) => ({ ...stay, ...times })))),
+    routes: timed.flatMap(({ step, ...times }) => (step === 'plane' ? [{ ...times, zone: 'UTC', mode: 'plane' as const, distance_m: 900_000, path: [] }] : [])),
+  }
+}
+
+it.each([
+  ['in the air', travel('Hoofddorp', 'plane', 'Porto', 'plane'), travel('plane', 'Lisbon')],
+  ['in the airport', travel('Hoofddorp', 'plane', 'Porto'), travel('Porto', 'plane', 'Lisbon')],
+])('makes no stop of a change of planes with a night %s', (_, out, arrival) => {
+  const stops = stopsOf([out, arrival, travel('Lisbon'), travel('Lisbon', 'plane', 'Porto'), travel('Porto', 'plane', 'Hoofddorp')])
+  expect(stops.map(({ stay, days }) => [stay?.town, days.length])).toEqual([['Lisbon', 5]])
+  expect(boundsOfStops(stops)).toEqual([0, 38, 0, 38])
+  expect(stopsOf([out, arrival]).map(({ stay }) => stay?.town)).toEqual(['Lisbon'])
+})
+
 it('keeps days without stays', () => {
   const days = [dayIn(), dayIn()]
   expect(stopsOf(days)).toEqual([{ stay: undefined, days }])
