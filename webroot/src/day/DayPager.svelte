@@ -16,7 +16,7 @@
     hasKeys: boolean
     onopen: (day: DayNumber) => void
   }
-  /** The date, with the previous day, the next day and a calendar. Without any points, days without data are skipped. */
+  /** The date, with the previous day, the next day and a calendar. Without any points, days without data are skipped, except today. */
   let { day, hasKeys, onopen }: Props = $props()
 
   let calendarOpen = $state(false)
@@ -25,8 +25,8 @@
   const known = new KnownDays(() => skipsDays)
   const days = $derived(skipsDays ? known.all : undefined)
   const withData = $derived(days && new Set(days.map((d) => d.day)))
-  const has = (d: DayNumber) => withData?.has(d) ?? (!life || life.has(d) || (!life.has(day) && d <= Math.max(day, today())))
-  const [before, next] = $derived(days ? neighbours(days, day) : [day - 1, day + 1].map((d) => (has(d) ? d : undefined)))
+  const has = (d: DayNumber) => d === today() || (withData?.has(d) ?? (!life || (d <= Math.max(day, life.last, today()) && (d >= life.first || day < life.first))))
+  const [before, next] = $derived(days ? neighbours([...days, { day: today() }], day) : [day - 1, day + 1].map((d) => (has(d) ? d : undefined)))
   const linkTo = (to: DayNumber | undefined) => (to === undefined ? undefined : href('day', isoOf(to)))
 
   function onkeydown(e: KeyboardEvent) {

@@ -39,7 +39,7 @@
 
   function contentOf({ day, entries, isMeasured }: KnownDay): string {
     const counted = steps.get(day)
-    return [counted === undefined ? isMeasured && w.vitals.data : w.entries.steps(counted), entries && w.told.entries(entries)].filter(Boolean).join(', ')
+    return [counted === undefined ? isMeasured && w.vitals.data : w.entries.steps(counted), entries && w.told.entries(entries)].filter(Boolean).join(', ') || w.year.onlyEntries
   }
 
   $effect(availableTopics.refresh)

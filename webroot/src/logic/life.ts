@@ -97,7 +97,7 @@ export class Life {
     return known
   }
 
-  /** Whether a day is known only from photos or messages. */
+  /** Whether a day is known only from other records than stays and moves. */
   isOther(day: DayNumber): boolean {
     return !!this.#others[day - this.first]
   }
@@ -218,10 +218,10 @@ export function sameDate(life: Life, day: DayNumber): { year: number; exists: bo
   })
 }
 
-/** The day to begin with: this date in the latest year in which one was away, or the last day. */
+/** The day to begin with: this date in the latest year in which one was away, or the last day with a location. */
 export function memorable(life: Life, now: DayNumber = today()): DayNumber {
   const away = sameDate(life, now).flatMap(({ day }) => (day !== undefined && day !== now && life.isAway(day) ? [day] : []))
-  return away.at(-1) ?? life.last
+  return away.at(-1) ?? life.lastLocated ?? life.last
 }
 
 export const yearOf = (day: DayNumber): number => new Date(day * 86_400_000).getUTCFullYear()

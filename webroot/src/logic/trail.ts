@@ -45,7 +45,7 @@ export function stopsOf(life: Life, trip: Trip, days: DiaryDay[], now?: number):
   let end = trip.to
   while (end - 1 > trip.from && life.night(end - 1) !== UNKNOWN && !life.isAway(end - 1)) end--
   // Nobody knows how a trip went on when its last day ended in the same town as the one before.
-  const isUnfinished = life.isAway(trip.to) && (trip.to === life.last || life.night(trip.to) === life.night(trip.to - 1))
+  const isUnfinished = life.isAway(trip.to) && (trip.to === life.lastLocated || life.night(trip.to) === life.night(trip.to - 1))
   const isOpen = isUnfinished || trip.to === trip.from || trip.stops.every((s) => s.town === trip.start)
   for (let day = trip.from; day <= trip.to; day++) {
     const isReturn = day >= end && !isOpen

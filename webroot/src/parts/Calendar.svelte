@@ -1,8 +1,10 @@
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left'
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
+  import ChevronsLeft from '@lucide/svelte/icons/chevrons-left'
+  import ChevronsRight from '@lucide/svelte/icons/chevrons-right'
   import { untrack } from 'svelte'
-  import { type DayNumber, fullDay, monthYear, weekdayLetters } from '../words/format'
+  import { type DayNumber, fullDay, monthYear, today, weekdayLetters } from '../words/format'
   import { type Life, yearOf } from '../logic/life'
   import { locale } from '../words/locale'
   import { weekColumn } from '../logic/ribbon'
@@ -39,9 +41,11 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="calendar num" onkeydown={key}>
   <p>
+    <button class="button plain icon" aria-label={w.periods.previousYear} title={w.periods.previousYear} onclick={() => (month -= 12)}><ChevronsLeft size={20} /></button>
     <button class="button plain icon" aria-label={w.calendar.before} onclick={() => month--}><ChevronLeft size={20} /></button>
     <b aria-live="polite">{monthYear(first)}</b>
     <button class="button plain icon" aria-label={w.calendar.next} onclick={() => month++}><ChevronRight size={20} /></button>
+    <button class="button plain icon" aria-label={w.periods.nextYear} title={w.periods.nextYear} onclick={() => (month += 12)}><ChevronsRight size={20} /></button>
   </p>
   {#each weekdayLetters() as letter, i (i)}<span class="small dim">{letter}</span>{/each}
   {#each { length: weekColumn(first, locale.firstWeekday) }, i}<span data-i={i}></span>{/each}
@@ -50,12 +54,13 @@
     <button class="day" class:on={d === day} disabled={!has(d)} data-day={d} aria-label={fullDay(d)} aria-current={d === day ? 'date' : undefined}
       style:--c={hue(d) === undefined ? 'transparent' : `var(--town${hue(d)})`} onclick={() => onpick(d)}>{i + 1}</button>
   {/each}
+  {#if has(today())}<button class="button today" onclick={() => onpick(today())}>{w.periods.today}</button>{/if}
 </div>
 
 <style>
   .calendar {
     display: grid;
-    grid-template-columns: repeat(7, 36px);
+    grid-template-columns: repeat(7, 42px);
     text-align: center;
   }
 
@@ -64,6 +69,17 @@
     grid-column: 1 / -1;
     align-items: center;
     justify-content: space-between;
+  }
+
+  p button {
+    flex: none;
+    width: 36px;
+  }
+
+  .today {
+    grid-column: 1 / -1;
+    justify-content: center;
+    margin-top: var(--s8);
   }
 
   .day {

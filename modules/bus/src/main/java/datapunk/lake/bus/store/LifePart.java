@@ -1,8 +1,11 @@
 package datapunk.lake.bus.store;
 
 import datapunk.lake.model.ObservationKind;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What can be asked about the life of a person. All parts are lists, answered page by page. */
 public enum LifePart {
@@ -45,17 +48,19 @@ public enum LifePart {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** The measurements that make a day known. Those of a device or its surroundings do not. */
+    public static final Set<ObservationKind> HEALTH = Arrays.stream(ObservationKind.values())
+            .filter(kind -> switch (kind) {
+                case BATTERY, TEMPERATURE, SPEED, ALTITUDE, CADENCE, POWER -> false;
+                default -> kind.isMeasured();
+            })
+            .collect(Collectors.toUnmodifiableSet());
+
     private static final Scope WITH_OTHER_DAYS = Scope.of(
             Period.ALWAYS,
-            Set.of(
-                    ObservationKind.STAY,
-                    ObservationKind.MOVE,
-                    ObservationKind.MEDIA,
-                    ObservationKind.MESSAGE,
-                    ObservationKind.CHAT,
-                    ObservationKind.CALL,
-                    ObservationKind.POST,
-                    ObservationKind.WATCH));
+            Stream.of(SCOPE.kinds(), ObservationKind.ENTRIES, HEALTH, Set.of(ObservationKind.DOCUMENT))
+                    .flatMap(Set::stream)
+                    .collect(Collectors.toSet()));
 
     /** Deleting a photo, a document, an email, a contact or a conversation deletes its corrections. */
     private static final Scope WITH_CORRECTED_ITEMS = Scope.of(

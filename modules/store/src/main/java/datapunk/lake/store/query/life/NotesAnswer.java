@@ -53,6 +53,18 @@ final class NotesAnswer {
                 .answer(snapshot, question, (out, note) -> write(out, note, places));
     }
 
+    /** Lists the days that have a note. */
+    static List<LocalDate> listDays(LakeSnapshot snapshot) {
+        List<LocalDate> days = new ArrayList<>();
+        for (Row row : snapshot.rows("notes")) {
+            if (CorrectionJson.read(new JsonObject(row.getString(2))) instanceof SetNote note
+                    && note.subject() instanceof NoteSubject.Day(LocalDate date)) {
+                days.add(date);
+            }
+        }
+        return days;
+    }
+
     private static void write(JsonGenerator out, Note note, List<Place> places) throws IOException {
         out.writeStringField("id", note.id().toString());
         out.writeStringField("made", note.made().toString());

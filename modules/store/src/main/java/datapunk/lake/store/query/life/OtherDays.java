@@ -1,7 +1,9 @@
 package datapunk.lake.store.query.life;
 
+import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.life.Position;
 import io.vertx.sqlclient.Row;
@@ -14,11 +16,21 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds the days that the timeline does not cover, but that have photos, messages or plays. Days are counted from 1970. */
+/** Finds the days that the timeline does not cover, but that have other records. Days are counted from 1970. */
 final class OtherDays {
     /** Earlier dates are the defaults of programs. */
     private static final int FIRST_DAY = (int) LocalDate.of(1900, 1, 2).toEpochDay();
+
+    /** Photos have a query of their own. */
+    private static final String[] ENTRIES = ObservationKind.ENTRIES.stream()
+            .filter(kind -> kind != ObservationKind.MEDIA)
+            .map(ObservationKind::code)
+            .toArray(String[]::new);
+
+    private static final String[] HEALTH =
+            LifePart.HEALTH.stream().map(ObservationKind::code).toArray(String[]::new);
 
     /** Some photos that were taken at one position, and the time of one of them. */
     record Sighting(Position position, int photos, long time) {}
@@ -55,13 +67,48 @@ final class OtherDays {
         return days;
     }
 
-    /** The same, with the days that have only emails, chats, posts or plays. */
+    /** The same, with the days that have only other entries, health data, documents or a note. */
     NavigableMap<Integer, List<Sighting>> findAll() {
-        for (Row row : inGaps("other_messages")) {
-            long time = row.getLong(0);
-            add(row.getBoolean(1) ? (int) Math.floorDiv(time, Fix.DAY) : dayOf(time));
+        inGaps("other_entries", ENTRIES).forEach(row -> add(readDay(row)));
+        for (Row run : inGaps("other_measurements", HEALTH)) {
+            IntStream.rangeClosed(dayOf(run.getLong(0)), dayOf(run.getLong(1))).forEach(this::add);
         }
-        return findPhotos();
+        NotesAnswer.listDays(snapshot).forEach(date -> addUnlessAhead((int) date.toEpochDay()));
+        findPhotos();
+        addDates();
+        return days;
+    }
+
+    /**
+     * Birthdays, holidays and the dates in files can be decades old. They count only from the first day with other
+     * records, if there is one.
+     */
+    private void addDates() {
+        List<Integer> doubtful = new ArrayList<>();
+        for (Row row : inGaps("other_dates")) {
+            if (row.getBoolean(2)) {
+                doubtful.add(readDay(row));
+            } else {
+                addUnlessAhead(readDay(row));
+            }
+        }
+        int first = Stream.concat(
+                        covered.stream().limit(1), days.keySet().stream().limit(1))
+                .min(Integer::compare)
+                .orElse(FIRST_DAY);
+        doubtful.stream().filter(day -> day >= first).forEach(this::addUnlessAhead);
+    }
+
+    /** A record of tomorrow may come from another time zone, but an appointment or note of tomorrow is a plan. */
+    private void addUnlessAhead(int day) {
+        if (day < lastDay) {
+            add(day);
+        }
+    }
+
+    /** Reads a row that begins with a time, and with whether no zone applies to it. */
+    private int readDay(Row row) {
+        return row.getBoolean(1) ? (int) Math.floorDiv(row.getLong(0), Fix.DAY) : dayOf(row.getLong(0));
     }
 
     private List<Sighting> add(int day) {
@@ -74,8 +121,8 @@ final class OtherDays {
         return (int) LocalDate.ofInstant(Instant.ofEpochMilli(time), viewer).toEpochDay();
     }
 
-    /** Runs a query on the periods between the covered days, with a day to spare for time zones. */
-    private Iterable<Row> inGaps(String query) {
+    /** Runs a query on the periods between the covered days, with a day to spare for time zones, and on any kinds. */
+    private Iterable<Row> inGaps(String query, String... kinds) {
         List<Period> gaps = new ArrayList<>();
         int from = FIRST_DAY;
         List<Integer> ends = new ArrayList<>(covered.subSet(FIRST_DAY, lastDay + 1));
@@ -88,9 +135,8 @@ final class OtherDays {
             }
             from = day + 1;
         }
-        return snapshot.rows(
-                query,
-                gaps.stream().map(Period::from).toArray(Long[]::new),
-                gaps.stream().map(Period::to).toArray(Long[]::new));
+        Long[] starts = gaps.stream().map(Period::from).toArray(Long[]::new);
+        Long[] limits = gaps.stream().map(Period::to).toArray(Long[]::new);
+        return kinds.length == 0 ? snapshot.rows(query, starts, limits) : snapshot.rows(query, starts, limits, kinds);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Answers a whole life at one look: the stored overview of the timeline, with the days of photos and emails. */
+/** Answers a whole life at one look: the stored overview of the timeline, with the days of other records. */
 public final class OverviewAnswer {
     private static final String EMPTY = """
             {"first": "1970-01-01", "days": 0, "towns": [], "nights": [], "km": [], "homes": [], "trips": [],
