@@ -4,6 +4,7 @@ import { query } from './lake'
 
 export type Topic = Schemas['Topic']
 export type TopicSummary = Schemas['TopicSummary']
+export type TopicRecord = TopicRecords['results'][number]
 export type TopicRecords = Schemas['TopicRecords']
 
 /** The ends of the period are instants. */
@@ -13,5 +14,5 @@ export const listTopics = () => getJson<Schemas['Topics']>('/api/topics')
 
 export const summariseTopic = (topic: Topic, filter: TopicFilter, signal: AbortSignal) => getJson<TopicSummary>(`/api/topics/${topic}${query(filter)}`, signal)
 
-export const listTopicRecords = (topic: Topic, filter: TopicFilter, after: string | undefined, signal: AbortSignal) =>
+export const listTopicRecords = (topic: Topic, filter: TopicFilter & { limit?: number }, after: string | undefined, signal: AbortSignal) =>
   getJson<TopicRecords>(`/api/topics/${topic}/records${query({ ...filter, after })}`, signal)

@@ -20,6 +20,7 @@
   import { untrack } from 'svelte'
   import type { Entry } from '../api/types'
   import { countsText, messageRoute } from '../logic/chats'
+  import { flattenChecklists } from '../logic/checklist'
   import { type Family, familyOf, isRoomy, type ListedEntry, nameOf, type Row, rowsOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../words/format'
@@ -75,7 +76,7 @@
 
   function tell(e: Entry): string {
     const family = familyOf(e)
-    const title = e.title || e.text || w.entries.untitled[family]
+    const title = e.title || (family === 'note' && e.text ? flattenChecklists(e.text) : e.text) || w.entries.untitled[family]
     if (e.cancelled) return `${w.people.cancelled}: ${title}`
     if (family === 'mail' && e.person) return `${nameOf(e.person)}: ${title}`
     if (family === 'watch') return playText({ ...e, title })

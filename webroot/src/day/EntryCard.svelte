@@ -10,6 +10,7 @@
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
+  import NoteText from '../parts/NoteText.svelte'
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -100,7 +101,8 @@
   {#if !entry.wholeDay}<p class="dim num">{[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if night}<NightChart {night} />{/if}
-  {#if text}<p class="text">{text}</p>{/if}
+  {#if text && (family === 'note' || family === 'task')}<div class="text"><NoteText {text} /></div>
+  {:else if text}<p class="text">{text}</p>{/if}
   {#if family === 'note'}<NoteParts attributes={statements?.[0]?.attributes} />{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}

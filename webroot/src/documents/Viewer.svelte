@@ -5,7 +5,7 @@
   import X from '@lucide/svelte/icons/x'
   import { type DocumentDetails, readDocument, readOriginal, recogniseDocument } from '../api/documents'
   import { ApiError, errorText } from '../api/http'
-  import { formatDay, formatTitle } from '../logic/documents'
+  import { findDay, formatDay, formatTitle } from '../logic/documents'
   import { isTyping } from '../logic/keys'
   import { reasonOf } from '../logic/photos'
   import { formatRoute } from '../logic/url'
@@ -14,9 +14,9 @@
   import ItemActions from '../parts/ItemActions.svelte'
   import Toasts from '../parts/Toasts.svelte'
   import { saveAs } from '../settings/saveFile'
-  import { router } from '../state/router.svelte'
+  import { href, router } from '../state/router.svelte'
   import { w } from '../words'
-  import { bytes } from '../words/format'
+  import { bytes, isoOf } from '../words/format'
   import DateSuggestion from './DateSuggestion.svelte'
   import EditDocument from './EditDocument.svelte'
   import Notice from './Notice.svelte'
@@ -38,6 +38,7 @@
   let failure = $state('')
 
   const file = $derived(loaded.value)
+  const day = $derived(file && findDay(file))
 
   $effect(() => dialog.showModal())
 
@@ -80,6 +81,7 @@
     <LoadState of={loaded} />
     {#if file}
       <p class="dim" data-testid="document-facts">{#if file.title}<bdi>{file.name}</bdi> ·{/if} {[d.types[file.type], file.bytes > 0 && bytes(file.bytes), file.timeFrom !== 'message' && formatDay(file)].filter(Boolean).join(' · ')}</p>
+      {#if day !== undefined}<p><a class="link day" href={href('day', isoOf(day))} data-testid="document-day">{w.search.openDay}</a></p>{/if}
       {#if file.suggestedDate}<DateSuggestion id={file.id} date={file.suggestedDate} onapply={() => editButton?.focus()} />{/if}
       {#if file.message}<Origin {file} />{/if}
       {#if file.copies.length}<details><summary>{d.copies(file.copies.length)}</summary>{#each file.copies as copy, i (i)}<Origin file={copy} />{/each}</details>{/if}
@@ -94,6 +96,11 @@
 </dialog>
 
 <style>
+  .day {
+    display: inline-block;
+    padding: 2px 0;
+  }
+
   dialog[open] {
     display: flex;
     flex-direction: column;

@@ -11,12 +11,18 @@
   import * as api from '../api/edits'
   import { anchorOf, isOn } from '../logic/editing'
   import { count } from '../words/format'
+  import NoteText from '../parts/NoteText.svelte'
   import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 
+  interface Props {
+    anchor: api.NoteAnchor
+    placeId?: string
+    onload?: (hasNote: boolean) => void
+  }
   /** The note on a day, place or trip. There are several if places or trips with notes have become one. */
-  let { anchor, placeId }: { anchor: api.NoteAnchor; placeId?: string } = $props()
+  let { anchor, placeId, onload }: Props = $props()
 
   const s = w.edit.note
   const LONGEST = 10_000
@@ -36,6 +42,7 @@
     const notes = (all ?? []).filter((note) => isOn(note, anchor, placeId))
     return (notes.length ? notes : [{ ...anchor, text: '' }]).map((note) => ({ anchor: anchorOf(note), key: JSON.stringify(anchorOf(note)), text: note.text }))
   })
+  $effect(() => onload?.(slots.some((slot) => slot.text)))
   type Slot = (typeof slots)[number]
 
   async function edit(slot: Slot, draft: string | undefined) {
@@ -70,7 +77,7 @@
         <div class="actions"><button class="button primary" disabled={busy || draft.length > LONGEST}>{w.save}</button><button type="button" class="button plain" onclick={() => edit(slot, undefined)}>{w.cancel}</button></div>
       </form>
     {:else if slot.text}
-      <p class="text" data-testid="note">{slot.text}</p>
+      <div class="text" data-testid="note"><NoteText text={slot.text} /></div>
       <p class="links"><button class="link" onclick={() => edit(slot, slot.text)}>{s.edit}</button><button class="link" disabled={busy} onclick={() => save(slot, '')}>{s.delete}</button></p>
     {:else}
       <button class="button plain add" onclick={() => edit(slot, '')} data-testid="add-note"><NotebookPen size={18} strokeWidth={1.75} aria-hidden="true" />{s.add}</button>
@@ -91,8 +98,6 @@
   .text {
     padding-inline-start: var(--s12);
     border-inline-start: 2px solid var(--edge);
-    overflow-wrap: anywhere;
-    white-space: pre-wrap;
   }
 
   .links {

@@ -28,12 +28,17 @@ test('a weekend away is a night from Saturday to Sunday', () => {
 describe('numbers of a year', () => {
   const year = (year: number, walk: number, train: number, farthest: number): Year => ({
     year, days: 365, distance_m: { walk, train }, minutes: {}, nights_away: 0, trips: 0, countries: [], towns: 1, places: 1,
-    best: [{ kind: 'walked', date: `${year}-05-01`, town: 'Ghent', value: walk / 100 }, { kind: 'farthest', date: `${year}-06-01`, town: 'Rome', value: farthest }],
+    best: [{ kind: 'walked', date: `${year}-05-01`, town: 'Ghent', value: walk * 10 }, { kind: 'farthest', date: `${year}-06-01`, town: 'Rome', value: farthest }],
   })
-  const [before, now] = [year(2018, 900, 100, 5), year(2019, 800, 3000, 9)]
+  const [before, now] = [year(2018, 900, 100, 500_000), year(2019, 800, 3000, 900_000)]
   test('ways are compared with the year before', () => {
     expect(distances(now, before)).toEqual([{ mode: 'train', metres: 3000, before: 100 }, { mode: 'walk', metres: 800, before: 900 }])
     expect([totalMetres(now), totalMetres(undefined)]).toEqual([3800, 0])
+  })
+  test('a short walk and a single new place are no highlights', () => {
+    const quiet = year(2020, 100, 0, 60_000)
+    quiet.best.push({ kind: 'new_places', date: '2020-07-01', town: 'Ghent', value: 1 })
+    expect(bestDays([quiet], quiet).map((b) => b.kind)).toEqual(['farthest'])
   })
   test('records come first', () => expect(bestDays([before, now], now).map((b) => [b.kind, b.isRecord])).toEqual([['farthest', true], ['walked', false]]))
 })

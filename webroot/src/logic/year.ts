@@ -58,8 +58,11 @@ export function distances(now: Year, before: Year | undefined): { mode: Mode; me
 
 export const totalMetres = (y: Year | undefined): number => Object.values(y?.distance_m ?? {}).reduce((sum, m) => sum + m, 0)
 
-/** The best days of a year; those that no other year has beaten come first. */
+/** A best day with less than this is nothing special. Distances are in metres. */
+const NOTABLE: Record<BestDay['kind'], number> = { farthest: 50_000, walked: 5000, new_places: 3 }
+
+/** The notable best days of a year; those that no other year has beaten come first. */
 export function bestDays(years: Year[], year: Year): (BestDay & { isRecord: boolean; day: number })[] {
   const beaten = (b: BestDay) => years.some((y) => y.best.some((o) => o.kind === b.kind && o.value > b.value))
-  return year.best.map((b) => ({ ...b, isRecord: !beaten(b), day: dayOf(b.date) })).sort((a, b) => Number(b.isRecord) - Number(a.isRecord))
+  return year.best.filter((b) => b.value >= NOTABLE[b.kind]).map((b) => ({ ...b, isRecord: !beaten(b), day: dayOf(b.date) })).sort((a, b) => Number(b.isRecord) - Number(a.isRecord))
 }

@@ -33,6 +33,9 @@
   import { MARKER_ROOM } from '../map/markers'
   import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
+  import { PeriodDocuments } from '../periods/documents.svelte'
+  import DocumentSection from '../periods/DocumentSection.svelte'
+  import PeopleSection from '../periods/PeopleSection.svelte'
   import DayMarkers from '../photos/DayMarkers.svelte'
   import ShareButton from '../sharing/ShareButton.svelte'
   import { devices } from '../state/devices.svelte'
@@ -48,12 +51,16 @@
   const data = new DayData(() => day)
   const { shown, span, values } = $derived(data)
   const entries = $derived(withConversations(data.entries))
+  const days = $derived({ from: isoOf(day), to: isoOf(day + 1) })
+  const documents = new PeriodDocuments(() => days)
+  const isComplete = $derived(data.isComplete && documents.loaded.isSettled)
   let moment = $state<number | undefined>()
   /** Where somebody clicked on the map to say that they were there. */
   let picked = $state.raw<LonLat | undefined>()
   /** The stay or move whose actions are open. */
   let acting = $state.raw<(Part & { kind: 'stay' | 'move' }) | undefined>()
   let entry = $state.raw<{ entry: Entry; zone: string } | undefined>()
+  let hasNote = $state(false)
   let width = $state(0)
   let height = $state(0)
   let mapWidth = $state(0)
@@ -95,7 +102,9 @@
     if (!shown || isLoading) return w.day.loading
     if (parts.length) return (here ? todayTitle : dayTitle)(life, shown.day, parts)
     if (here) return workoutTitle(entries) ?? (here.town || w.atSea)
-    return data.isComplete ? (contentTitle(data.entries, values) ?? (track ? w.day.noPlaces : w.day.nothing)) : w.day.loading
+    if (!isComplete) return w.day.loading
+    if (documents.total) return contentTitle(data.entries, values) ?? w.periods.documents(documents.total)
+    return contentTitle(data.entries, values) ?? (track ? w.day.noPlaces : hasNote ? w.periods.withNote : w.day.nothing)
   })
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
@@ -195,7 +204,7 @@
   {/if}
 {/snippet}
 
-<div class="with-map" class:wide={isAlone} class:docked={!!life} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && data.isComplete && (hasMap ? idle : !bounds)}>
+<div class="with-map" class:wide={isAlone} class:docked={!!life} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && isComplete && (hasMap ? idle : !bounds)}>
   <Sheet label={fullDay(day)} alone={isAlone}>
     <DayPager {day} hasKeys={!editor.panel} onopen={go} />
     {#if hasMap && !editor.panel}<ShareButton subject={{ from: isoOf(day), to: isoOf(day) }} label={w.sharing.share.day} look="icon" />{/if}
@@ -224,9 +233,11 @@
       {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if shown && span && !editor.panel && !isLoading}
+      {#if entries.some((e) => e.person && (e.kind === 'media' || e.kind === 'event'))}<PeopleSection {days} />{/if}
+      <DocumentSection {documents} hasDates={false} />
       {#if entries.some((e) => e.profile)}<ProfileQuestion />{/if}
       <DayTools {editor} {span} {parts} />
-      <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} />
+      <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} onload={(has) => (hasNote = has)} />
     {/if}
   </Sheet>
   {#if acting}

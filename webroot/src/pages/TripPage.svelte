@@ -15,6 +15,10 @@
   import { type Colour, type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
+  import { PeriodDocuments } from '../periods/documents.svelte'
+  import DocumentSection from '../periods/DocumentSection.svelte'
+  import HealthSection from '../periods/HealthSection.svelte'
+  import PeopleSection from '../periods/PeopleSection.svelte'
   import { Loaded } from '../photos/loaded.svelte'
   import PhotoLayer from '../photos/PhotoLayer.svelte'
   import TripDayPhotos from '../photos/TripDayPhotos.svelte'
@@ -51,6 +55,7 @@
 
   const period = $derived(trip && { from: isoOf(trip.from), to: isoOf(trip.to + 1) })
   const photos = new Loaded(() => period, photoDays)
+  const documents = new PeriodDocuments(() => period)
 
   const localBounds = $derived.by(() => {
     const [first, last] = [days[0], days.at(-1)]
@@ -123,6 +128,11 @@
           </li>
         {/each}
       </ol>
+      {#if period}
+        <PeopleSection days={period} />
+        <DocumentSection {documents} />
+        <HealthSection days={period} />
+      {/if}
       {#if period && shownTrip?.from === trip.from}<TopPlays scope={period} bounds={localBounds} />{/if}
     </Sheet>
   {:else if life}

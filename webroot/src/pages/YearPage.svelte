@@ -11,6 +11,11 @@
   import Globe from '../map/Globe.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Marked from '../parts/Marked.svelte'
+  import { PeriodDocuments } from '../periods/documents.svelte'
+  import DocumentSection from '../periods/DocumentSection.svelte'
+  import HealthSection from '../periods/HealthSection.svelte'
+  import PeopleSection from '../periods/PeopleSection.svelte'
+  import TopicSection from '../periods/TopicSection.svelte'
   import Highlights from '../photos/Highlights.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
@@ -18,6 +23,8 @@
   import { w } from '../words'
 
   const MOST_TOWNS = 5
+  /** So many weekends in a town are no habit. */
+  const ONE_HOLIDAY = 2
   const life = $derived(lake.history)
   const years = $derived(life?.overview.years ?? [])
   const year = $derived(Number(router.route.id) || years.at(-1)?.year || 0)
@@ -27,6 +34,7 @@
   let at = $state<number | undefined>()
 
   const days = $derived({ from: isoOf(startOfYear(year)), to: isoOf(startOfYear(year + 1)) })
+  const documents = new PeriodDocuments(() => sums && days)
   const isPhone = $derived(width <= 700)
   const period = $derived(life && periodOf(life, year))
   const ribbonWidth = $derived(Math.max(200, width - (isPhone ? 40 + 38 : 48 + 48)))
@@ -43,7 +51,8 @@
   const records = $derived(best.filter((b) => b.isRecord).length)
   const recordYears = $derived(years.filter((y) => y.best.length).length)
   const countries = $derived(life && period ? life.countriesIn(period) : [])
-  const weekends = $derived(life && period && weekendsAway(life, period))
+  const away = $derived(life && period && weekendsAway(life, period))
+  const weekends = $derived(away && away.weekends > ONE_HOLIDAY ? away : undefined)
   const hue = (name: string) => life?.towns.find((t) => t.name === name)?.hue
 
   async function save() {
@@ -122,12 +131,21 @@
           {#each best as b (b.kind)}
             <li><a href={href('day', b.date)} class:record={b.isRecord}><span>{w.year[b.kind]} <span class="dim">{[b.town, dayMonth(b.day)].filter(Boolean).join(', ')}</span></span><b class="num">{b.kind === 'new_places' ? count(b.value) : distanceText(b.value)}</b></a></li>
           {/each}
-          {#if weekends && weekends.weekends > 1}<li><span>{w.year.weekends} <span class="dim">{life.towns[weekends.town]?.name}</span></span><b class="num">{count(weekends.weekends)}</b></li>{/if}
+          {#if weekends}<li><span>{w.year.weekends} <span class="dim">{life.towns[weekends.town]?.name}</span></span><b class="num">{count(weekends.weekends)}</b></li>{/if}
         </ul>
       </section>
     </div>
-    <TopPlays scope={days} />
+    <div class="collected">
+      <PeopleSection {days} />
+      <HealthSection {days} />
+    </div>
     {#if width}<Highlights filter={days} columns={isPhone ? 3 : 8} rows={isPhone ? 3 : 2} />{/if}
+    <TopPlays scope={days} />
+    {#if lake.summary?.features['watch']}<TopicSection topic="films" {days} />{/if}
+    <div class="collected">
+      <DocumentSection {documents} />
+      <TopicSection topic="notes" {days} />
+    </div>
     {#if isPhone}<p class="actions">{@render picture()}</p>{/if}
   {:else if life !== undefined}
     <h1 class="large">{life ? w.year.unknown : w.live.noYear}</h1>
@@ -137,6 +155,12 @@
 </div>
 
 <style>
+  .collected {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(max(420px, 40%), 100%), 1fr));
+    gap: 0 var(--s40);
+  }
+
   .page {
     padding-top: var(--s16);
   }

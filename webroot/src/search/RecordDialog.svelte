@@ -8,6 +8,7 @@
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
+  import NoteText from '../parts/NoteText.svelte'
   import MarkedPassage from '../quotes/MarkedPassage.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
@@ -47,7 +48,8 @@
     <p class="dim">{[kindLabel(record.kind), date ? longDay(dayOf(date)) : record.time && dateTime(record.time), record.source !== 'lake' && w.entries.toldBy(sourceName(record.source))].filter(Boolean).join(' · ')}</p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
     <div class="body" role="region" aria-labelledby={titleId} tabindex="0">
-      {#if record.text}<p class="text" dir="auto"><MarkedPassage text={record.text} passage={router.route.quote} /></p>{/if}
+      {#if record.text && record.kind === 'note' && !router.route.quote}<div><NoteText text={record.text} /></div>
+      {:else if record.text}<p class="text" dir="auto"><MarkedPassage text={record.text} passage={router.route.quote} /></p>{/if}
       {#if record.people.length}<div><h3>{w.entries.people}</h3>{#each record.people as person, i (i)}<p>{person}</p>{/each}</div>{/if}
       {#each record.links as link, i (i)}
         <p>{#if /^https?:\/\//.test(link)}<a class="link" href={link} target="_blank" rel="noreferrer noopener">{link}</a>{:else}{link}{/if}</p>

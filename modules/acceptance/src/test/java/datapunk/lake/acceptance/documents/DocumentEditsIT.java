@@ -174,6 +174,40 @@ final class DocumentEditsIT {
     }
 
     @Test
+    void aPeriodHasTheDocumentsOfItsDaysUnlessTheyAreHidden() {
+        assertEquals(
+                List.of("lease.pdf 2019-02-03 file"), describe("from=2019-02-03&to=2019-02-04&zone=Pacific/Auckland"));
+        assertEquals(List.of(), describe("from=2019-02-04&to=2020-06-01&zone=Pacific/Auckland"));
+        assertEquals(
+                List.of("bill.pdf 2020-06-01 message"),
+                describe("from=2020-05-31&to=2020-06-01&zone=Pacific/Honolulu"));
+        assertEquals(IMPORTED.subList(0, 3), describe("from=2000-01-01&to=2030-01-01"));
+        assertEquals(List.of(2020, 2021), listYears(), "the date in a file does not begin a history");
+
+        editLetterAndBill();
+        assertEquals(List.of(), describe("from=2020-06-01&to=2020-06-02"));
+        assertEquals(List.of("Steinway 2015-03-04 edit"), describe("from=2015-03-04&to=2015-03-05"));
+        assertEquals(
+                2, http.json("/api/documents?from=2021-01-01&to=2023-01-01").getInteger("total"));
+        assertEquals(List.of(2015, 2019, 2020, 2021, 2022), listYears());
+
+        change("hide", findId("letter.txt"));
+        change("hide", findId(POLICY));
+        assertEquals(List.of(), describe("from=2021-01-01&to=2023-01-01"));
+        assertEquals(List.of(2015, 2019, 2020), listYears());
+        for (String period : List.of("from=2021-01-01", "from=2021-01-01&to=2021-01-01", "from=x&to=2021-01-01")) {
+            assertEquals(
+                    400, http.send(lake.request("/api/documents?" + period)).statusCode(), period);
+        }
+    }
+
+    private List<Integer> listYears() {
+        return read("/api/years", "years").stream()
+                .map(year -> year.getInteger("year"))
+                .toList();
+    }
+
+    @Test
     void editsSurviveRereadingARenamedFileAndAnExport() throws Exception {
         editLetterAndBill();
         lake.awaitEnd(lake.client.reread(importId, false, List.of()));

@@ -81,6 +81,25 @@ class DocumentsPageIT extends BrowserTestCase {
     }
 
     @Test
+    void aDayWithOnlyADocumentListsItAndTheViewerLeadsBack(@TempDir Path folder) throws IOException {
+        String id = load(Files.writeString(folder.resolve("2022-11-25 Receipt.txt"), "One lamp"));
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.go("#/years/2022")
+                    .byTestId("period-documents")
+                    .getByText("Receipt")
+                    .click();
+            session.byTestId("document-day").click();
+            assertThat(session.page.locator("h1")).hasText("1 document");
+            assertEquals("#/day/2022-11-25", session.hash());
+            session.checkPage("day-documents");
+            session.byTestId("period-documents").getByText("Receipt").click();
+            assertThat(session.byTestId("document-page")).containsText("One lamp");
+        } finally {
+            lake.client.undo(id);
+        }
+    }
+
+    @Test
     void theTitleAndDateAreEditedAndUndoneWithTheKeyboard() {
         try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/documents?source=email").byTestId("document").click();

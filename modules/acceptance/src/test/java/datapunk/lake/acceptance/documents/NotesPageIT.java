@@ -2,6 +2,7 @@ package datapunk.lake.acceptance.documents;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
@@ -12,12 +13,68 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An imported note on its day, and the instructions for importing it. */
+/** An imported note on its day, the instructions for importing it, and the lists of notes and appointments. */
 class NotesPageIT extends BrowserTestCase {
+    private static final String CALENDAR = """
+            BEGIN:VCALENDAR
+            BEGIN:VJOURNAL
+            UID:1
+            DTSTART:20250301T100000Z
+            SUMMARY:Shopping
+            DESCRIPTION:[x] milk\\n[ ] tea & cake
+            END:VJOURNAL
+            BEGIN:VEVENT
+            UID:2
+            DTSTART:20250302T093000
+            SUMMARY:Dentist
+            LOCATION:Canal Street 1
+            DESCRIPTION:Bring the card.
+            END:VEVENT
+            BEGIN:VEVENT
+            UID:3
+            DTSTART;VALUE=DATE:20250303
+            SUMMARY:Holiday
+            END:VEVENT
+            BEGIN:VEVENT
+            UID:4
+            DTSTART:20260114T190000
+            RRULE:FREQ=WEEKLY;COUNT=2
+            SUMMARY:Choir
+            END:VEVENT
+            END:VCALENDAR
+            """;
+
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         Files.write(folder.resolve("Trips.enex"), Notebooks.write("Book the ferry.", 1));
+        Files.writeString(folder.resolve("diary.ics"), CALENDAR);
         load(folder);
+    }
+
+    @Test
+    void aChecklistIsAListAmongTheNotesAndOnItsDay() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            Locator items = session.go("#/browse/notes").byTestId("checklist").locator("li");
+            assertThat(items).hasText(new String[] {"milk", "tea & cake"});
+            assertThat(items.last().getByLabel("Not done")).isVisible();
+            session.checkPage("notes");
+            items.first().click();
+            assertThat(session.byTestId("entry-card").locator("li")).hasText(new String[] {"milk", "tea & cake"});
+        }
+    }
+
+    @Test
+    void appointmentsHaveTimesAndThoseAheadComeFirst() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            Locator ahead =
+                    session.go("#/browse/appointments").byTestId("ahead").locator("li");
+            assertThat(ahead).containsText(new String[] {"14 Jan 2026, 19:00", "21 Jan 2026, 19:00"});
+            Locator past = session.page.getByTestId("topic-record");
+            assertThat(past).containsText(new String[] {"All day Holiday", "09:30 Dentist"});
+            assertThat(past).hasCount(2);
+            assertThat(past.last().locator("p")).hasJSProperty("innerText", "Canal Street 1\nBring the card.");
+            session.checkPage("appointments");
+        }
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What people do with a life: the last of the eleven years of the sample. */
 class PagesIT extends BrowserTestCase {
@@ -109,6 +110,23 @@ class PagesIT extends BrowserTestCase {
             session.awaitTrue(WAYS.formatted("ways"));
             session.page.keyboard().press("ArrowRight");
             session.awaitTrue("() => location.hash === '#/day/2025-06-15'");
+        }
+    }
+
+    @Test
+    void theLastDayLeadsOnToTodayAndItsCalendarMovesByYears() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.go("#/day/2026-01-10").page.getByLabel("Next day").click();
+            session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
+            session.page.locator("button[title='Choose a date']").click();
+            session.page.getByLabel("Previous year").click();
+            assertThat(session.page.locator(".calendar b")).hasText("January 2025");
+            session.checkPage("day-calendar");
+            session.page.getByLabel("Friday 3 January 2025").click();
+            session.awaitTrue("() => location.hash === '#/day/2025-01-03'");
+            session.page.locator("button[title='Choose a date']").click();
+            session.page.locator(".calendar").getByText("Today").click();
+            session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
         }
     }
 
@@ -319,6 +337,28 @@ class PagesIT extends BrowserTestCase {
             session.page.keyboard().press("ArrowDown");
             session.page.keyboard().press("Enter");
             session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
+        }
+    }
+
+    @Test
+    void aTripAYearAndADayCollectTheirDocumentsPeopleAndHealth(@TempDir Path folder) throws IOException {
+        load(Files.writeString(folder.resolve("2025-05-10 Ferry.txt"), "Two tickets"));
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            session.go("#/trip/2025-05-09")
+                    .byTestId("period-documents")
+                    .getByText("Ferry")
+                    .click();
+            assertThat(session.byTestId("document-day")).hasAttribute("href", "#/day/2025-05-10");
+            assertThat(session.byTestId("period-health")).containsText("Average of 10 nights");
+            assertThat(session.go("#/years/2025").byTestId("period-health")).containsText("Running");
+            assertThat(session.byTestId("period-films")).containsText("106 viewings");
+            assertThat(session.byTestId("period-notes")).containsText("notes");
+            assertThat(session.byTestId("period-people")).containsText("Noor Visser");
+            session.go("#/day/2025-12-01")
+                    .byTestId("period-people")
+                    .getByText("Noor Visser")
+                    .click();
+            assertThat(session.page.locator("h1")).hasText("Noor Visser");
         }
     }
 

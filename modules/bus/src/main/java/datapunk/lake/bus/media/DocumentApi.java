@@ -56,12 +56,16 @@ public final class DocumentApi {
     /** Requests at most {@code limit} documents, after the cursor of an earlier page; fault {@code cursor-malformed}. */
     public record ListDocuments(Owner owner, Filter filter, Optional<String> after, int limit) implements BusMessage {}
 
-    /** Narrows a list. The year is that in the zone, and 0 stands for documents without a time. */
+    /** Narrows a list. The year and the days are those in the zone, and the year 0 stands for documents without a time. */
     public record Filter(
             Optional<DocumentSummary.FileType> type,
             Optional<Integer> year,
             Optional<DocumentSummary.Source> source,
+            Optional<Days> days,
             ZoneId zone) {}
+
+    /** The days from one date to before another. */
+    public record Days(LocalDate from, LocalDate to) {}
 
     /** A page of documents. Each map counts the documents for the values of one filter, given the other two. */
     public record DocumentList(

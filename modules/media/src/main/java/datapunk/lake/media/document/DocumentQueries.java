@@ -16,12 +16,14 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,11 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                         offset,
                         Long.parseLong(cursor.group(1)),
                         cursor.group(2),
-                        request.limit())
+                        request.limit(),
+                        findMidnight(filter, DocumentApi.Days::from, ZoneOffset.UTC),
+                        findMidnight(filter, DocumentApi.Days::to, ZoneOffset.UTC),
+                        findMidnight(filter, DocumentApi.Days::from, filter.zone()),
+                        findMidnight(filter, DocumentApi.Days::to, filter.zone()))
                 .getFirst();
         return new DocumentApi.DocumentList(
                 describe(request.owner(), found.getJsonArray("page")),
@@ -63,6 +69,13 @@ record DocumentQueries(Catalogue catalogue, DocumentTools tools) {
                 readCounts(found, "types"),
                 readCounts(found, "years"),
                 readCounts(found, "sources"));
+    }
+
+    private static @Nullable OffsetDateTime findMidnight(
+            DocumentApi.Filter filter, Function<DocumentApi.Days, LocalDate> date, ZoneId zone) {
+        return filter.days()
+                .map(days -> date.apply(days).atStartOfDay(zone).toOffsetDateTime())
+                .orElse(null);
     }
 
     DocumentApi.DocumentDetails read(DocumentApi.FindDocument request) {

@@ -1,5 +1,6 @@
 -- A page of documents, and the counts for the filters. $2, $3, $4: type, year and source, or null.
 -- $5: the zone's offset in seconds. $6, $7: the cursor. $8: the limit. Of equal files, the earliest message's is shown.
+-- $9, $10: a period as UTC days, or null. $11, $12: the same days in the zone, for messages.
 -- A file is plain if it has a hash, no copy, no chat message and no edited date. Plain files are only counted, and an index
 -- has their order. Only the time of a message depends on the zone.
 with edited as materialized (
@@ -14,7 +15,9 @@ with edited as materialized (
     union all
     select content from edited where content is not null
 ), files as not materialized (
-    select *, coalesce(date_part('year', coalesce(sent + $5::int * interval '1 second', named, created) at time zone 'UTC')::int, 0) as year
+    select *, coalesce(date_part('year', coalesce(sent + $5::int * interval '1 second', named, created) at time zone 'UTC')::int, 0) as year,
+           $9::timestamptz is null or coalesce(sent >= $11::timestamptz and sent < $12::timestamptz,
+                                               coalesce(named, created) >= $9 and coalesce(named, created) < $10::timestamptz, false) as is_in_period
     from (select d.item, d.t, d.number, d.stream, d.type collate "C", d.named, d.created, d.content,
                  d.message is null and d.content is not null and d.content not in (select content from special) as is_plain,
                  case when d.number > 0 then 'EMAIL'
@@ -32,7 +35,8 @@ with edited as materialized (
     from (select type, year, source, case when not is_plain then (item, t, number, stream, sent, named, created, content) end as other
           from files f
           -- Files of their own have no time, so one pass through an index finds those that are shown.
-          where case when isfinite(t)
+          where case when not (is_in_period or (item, t, number) in (select item, t, number from edited)) then false
+                     when isfinite(t)
                      then exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, f.stream, f.t, f.item) offset 0)
                      else (stream, item) in (
                          select stream, id from item
@@ -54,6 +58,7 @@ with edited as materialized (
         select null, null, null, null, null, null, null, g.singles, null where g.singles > 0) f
     left join edited e using (item, t, number)
     cross join lateral (select coalesce(date_part('year', e.day at time zone 'UTC')::int, g.year) as year) y
+    where $9 is null or e.day is null or (e.day >= $9 and e.day < $10)
 ), chosen as (
     (select distinct on (shared) item, t, number, stream, shared as content,
             document_position(coalesce(day, sent, named, created)) as position
@@ -63,7 +68,9 @@ with edited as materialized (
     union all
     (select item, t, number, stream, content, position
      from files f, lateral (select document_position(coalesce(nullif(t, '-infinity'), named, created)) as position) p
-     where is_plain and (position, content) < ($6::bigint, $7::text::uuid)
+     where is_plain and is_in_period and (position, content) < ($6::bigint, $7::text::uuid)
+       and position >= coalesce(mail_millis(least($9, $11)), -9223372036854775807)
+       and position < coalesce(mail_millis(greatest($10, $12)), 9223372036854775807)
        and ($2 is null or type = $2) and ($3 is null or year = $3) and ($4 is null or source = $4)
        and case when isfinite(t)
                 then exists (select from item i where (i.shard_key, i.stream, i.t, i.id) = ($1, f.stream, f.t, f.item) offset 0)

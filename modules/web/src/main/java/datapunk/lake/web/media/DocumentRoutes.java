@@ -6,6 +6,7 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.media.DocumentSummary;
+import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -15,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -55,10 +57,27 @@ public final class DocumentRoutes {
                 readChoice(params, "type", EnumSet.complementOf(EnumSet.of(DocumentSummary.FileType.SCREENSHOT))),
                 params.text("year").map(_ -> params.integer("year", 0, 0, 9999)),
                 readChoice(params, "source", EnumSet.allOf(DocumentSummary.Source.class)),
+                readDays(params),
                 ZoneId.of(params.zone()));
         int limit = params.integer("limit", 60, 1, 200);
         var request = new DocumentApi.ListDocuments(Caller.of(ctx).owner(), filter, params.text("after"), limit);
         reply(ctx, bus.ask(DocumentApi.LIST, request));
+    }
+
+    private static Optional<DocumentApi.Days> readDays(Params params) {
+        if (params.text("from").isEmpty() && params.text("to").isEmpty()) {
+            return Optional.empty();
+        }
+        var days = new DocumentApi.Days(readDate(params, "from"), readDate(params, "to"));
+        if (!days.to().isAfter(days.from())) {
+            throw Params.malformed("to", "must be later than from. The end of the period is exclusive.");
+        }
+        return Optional.of(days);
+    }
+
+    private static LocalDate readDate(Params params, String name) {
+        String text = params.text(name).orElseThrow(() -> Params.malformed(name, "is missing. Give both from and to."));
+        return LocalDate.ofEpochDay(PeriodParser.day(name, text));
     }
 
     private static <E extends Enum<E>> Optional<E> readChoice(Params params, String name, Set<E> choices) {
