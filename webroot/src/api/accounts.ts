@@ -26,5 +26,7 @@ export const countContents = async (id: number): Promise<AccountContents> => (aw
 
 export const deleteMember = ({ id, name }: Account): Promise<Response> => postJson(`${PATH}/${id}/delete`, { name })
 
+export const setChecklistDismissed = (dismissed: boolean): Promise<ResponseOf<'/api/checklist', 'put'>> => putJson('/api/checklist', { dismissed })
+
 /** An empty name removes it. */
 export const setDisplayName = (displayName: string): Promise<ResponseOf<'/api/display-name', 'put'>> => putJson('/api/display-name', { displayName })

@@ -59,6 +59,7 @@ const GROUPS_OF_PAGES: Partial<Record<Page, SettingsGroup>> = { about: 'general'
 /** Finds the group of settings to which an address belongs, if any. */
 export function findSettingsGroup({ page, id }: Route): SettingsGroup | undefined {
   if (page !== 'settings') return GROUPS_OF_PAGES[page]
+  if (id === 'immich') return 'connections'
   return id === 'export' ? 'data' : (SETTINGS_GROUPS.find((group) => group === id && group !== 'sharing') ?? 'general')
 }
 

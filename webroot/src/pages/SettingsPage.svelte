@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { command } from '../api/command'
   import * as api from '../api/lake'
   import { type Carried, carried, corrections, type Device, devices, type MadeCorrection } from '../api/settings'
   import type { Browser } from '../api/types'
   import ModelSettings from '../ask/ModelSettings.svelte'
+  import ChecklistSettings from '../checklist/ChecklistSettings.svelte'
   import Connections from '../connections/Connections.svelte'
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
@@ -114,6 +116,7 @@
   <div class="columns">
     <div class="sections">
       {#if group === 'general'}
+        <ChecklistSettings />
         <Look />
         <Streets />
         <SearchIndex isTarget={router.route.id === 'search' && !!loaded} />
@@ -127,7 +130,7 @@
       {:else if group === 'connections'}
         <Connections />
         <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
-        {#if lake.isOwner}<Immich />{/if}
+        {#if lake.isOwner}<Immich isTarget={router.route.id === 'immich' && !!loaded} />{/if}
         <ApiKeys />
         <Webhooks />
       {:else if group === 'data'}
@@ -155,6 +158,7 @@
                 {:else}<span class="dim"><StatusText detail={backups.detail} /></span>{/if}
               </span>
             </div>
+            {#if health.metrics.get('lake_backups_outside_data_folder') === 0}<p class="line small dim" data-testid="backup-hint"><span><Rich text={s.checklist.backupHint(command('backup'))} /></span></p>{/if}
           {/if}
         </Section>
         <RemovedItems />

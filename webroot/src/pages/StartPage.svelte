@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Overview } from '../api/types'
+  import Checklist from '../checklist/Checklist.svelte'
   import FileList from '../imports/FileList.svelte'
   import { journeys, townDiscs, worldOf } from '../life/scene'
   import { type DayNumber, dayOf } from '../words/format'
@@ -95,6 +96,7 @@
       <p class="dim">{w.live.orToday} <a class="link" href="#/devices">{w.live.connect.title}</a></p>
     {/if}
   </header>
+  <div class="checklist"><Checklist /></div>
   <section class="band">
     {#if shown}
       <LifeRibbon life={shown} from={shown.first} to={shown.last} {layout} columns={366} width={left + ribbonWidth} height={ribbonHeight} faint {at} label={w.add.exampleRibbon} onpoint={(day) => (at = day)}>
@@ -140,6 +142,16 @@
     top: var(--s40);
     inset-inline-start: var(--s24);
     width: min(600px, 52%);
+  }
+
+  .checklist {
+    position: absolute;
+    inset-block-start: 0;
+    inset-inline-end: 0;
+    width: min(440px, 44%);
+    max-height: calc(100% - var(--band));
+    padding: var(--s40) var(--s24) 0 var(--s16);
+    overflow: auto;
   }
 
   header h1 {
@@ -213,6 +225,14 @@
       position: static;
       width: auto;
       padding: var(--s40) 20px var(--s24);
+    }
+
+    .checklist {
+      position: static;
+      width: auto;
+      max-height: none;
+      padding: 0 20px;
+      overflow: visible;
     }
 
     .actions {

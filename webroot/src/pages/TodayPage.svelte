@@ -2,6 +2,7 @@
   import RecordLink from '../answers/RecordLink.svelte'
   import type { Answer, RecordRow } from '../api/answers'
   import { fetchCoverage } from '../api/coverage'
+  import Checklist from '../checklist/Checklist.svelte'
   import { DayData } from '../day/data.svelte'
   import Notes from '../edit/Notes.svelte'
   import { needsData } from '../logic/coverage'
@@ -60,6 +61,7 @@
     </section>
 
     <div class="beside">
+      <Checklist />
       <section data-testid="next-appointments">
         <h2>{s.appointments}{#if lake.summary?.features['event']}<a class="link" href="#/browse/appointments">{s.all}</a>{/if}</h2>
         <LoadState of={appointments.state} />

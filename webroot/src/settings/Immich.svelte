@@ -8,7 +8,8 @@
   import { w } from '../words'
   import Section from './Section.svelte'
 
-  /** The connection to an Immich server. */
+  /** The connection to an Immich server. It scrolls into view when it becomes the target of a link. */
+  let { isTarget }: { isTarget: boolean } = $props()
   const s = w.immich
   const polled = new Polled(immichStatus)
   let isOpen = $state(false)
@@ -18,12 +19,16 @@
   let problem = $state('')
   let confirming = $state(false)
   let removes = $state(false)
+  let element = $state<HTMLElement>()
 
   const status = $derived(polled.latest)
   const isConnected = $derived(!!status && status.state !== 'disconnected' && status.state !== 'removing')
   const isWorking = $derived(status?.state === 'syncing' || status?.state === 'removing')
 
   $effect(() => (isWorking ? polled.poll() : void polled.load()))
+  $effect(() => {
+    if (isTarget) element?.scrollIntoView({ block: 'center' })
+  })
 
   async function run(request: Promise<Response>) {
     ;[busy, problem] = [true, '']
@@ -44,7 +49,7 @@
 </script>
 
 <Section title="Immich">
-  <div data-testid="immich" data-state={status?.state}>
+  <div bind:this={element} data-testid="immich" data-state={status?.state}>
     {#if status && (status.state !== 'disconnected' || status.assets)}
       <div class="line">
         <span role="status">{#if isConnected}{status.url}{/if} <span class="dim">{[s.states[status.state], status.state === 'synced' && status.synced && dateTime(status.synced), s.assets(status.assets)].filter(Boolean).join(' · ')}</span></span>

@@ -1,3 +1,4 @@
+import { checklist } from './de-checklist'
 import { bytes, count, plural } from './format'
 import { cluster } from './de-cluster'
 import { pipeline } from './de-pipeline'
@@ -7,6 +8,7 @@ import { indexes } from './de-indexes'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
+  checklist,
   deletion: {
     period: (from, to, zone) =>
       `Deine Standortdaten von ${from} bis ${to} (${zone}) werden gelöscht und bei künftigen Importen übersprungen. Das lässt sich nicht rückgängig machen.`,
@@ -132,7 +134,7 @@ export const settings: typeof import('./en-settings').settings = {
 
   devices: 'Geräte',
   pastDevices: 'Frühere Geräte',
-  pastDevicesText: 'Sie haben importierte Daten aufgezeichnet oder sind nicht mehr verbunden.',
+  pastDevicesText: 'Geräte aus deinen Importen und solche, die nicht mehr verbunden sind.',
   device: (label) => `Gerät ${label}`,
   deviceWithoutName: 'Unbenanntes Gerät',
   withYou: (years) => `genutzt ${years}`,

@@ -1,3 +1,4 @@
+import { checklist } from './en-checklist'
 import { bytes, count, plural } from './format'
 import { cluster } from './en-cluster'
 import { pipeline } from './en-pipeline'
@@ -8,6 +9,7 @@ import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
 export const settings = {
+  checklist,
   deletion: {
     period: (from: string, to: string, zone: string) =>
       `This deletes your location data from ${from} to ${to} (${zone}) and excludes it from future imports. It cannot be undone.`,
@@ -134,7 +136,7 @@ export const settings = {
 
   devices: 'Devices',
   pastDevices: 'Past devices',
-  pastDevicesText: 'These recorded data that you imported, or are no longer connected.',
+  pastDevicesText: 'Devices from your imports, and those that are no longer connected.',
   device: (label: string) => `Device ${label}`,
   deviceWithoutName: 'Unnamed device',
   withYou: (years: string) => `used ${years}`,

@@ -13,6 +13,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -113,6 +114,8 @@ final class NightlyBackups implements Runnable {
             Duration overdue = Nights.overdue(last(), Instant.now(), ZoneId.systemDefault());
             metrics.add(Metric.of("lake_backup_overdue_seconds", (double) overdue.toSeconds()));
         }
+        boolean isInside = folder instanceof BackupFolder(Path path) && path.startsWith(lake.data());
+        metrics.add(Metric.of("lake_backups_outside_data_folder", isInside ? 0 : backups.size()));
         if (attempted) {
             metrics.add(Metric.of("lake_backup_leader", elsewhere ? 0 : 1));
         }

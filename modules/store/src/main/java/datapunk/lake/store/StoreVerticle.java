@@ -147,7 +147,8 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(AccountApi.LIST, _ -> accounts.listStatuses());
         bus.answer(AccountApi.ADD, accounts::addMember);
         bus.answer(AccountApi.INVITE, accounts::invite);
-        bus.answer(AccountApi.READ_DISPLAY_NAME, accounts::readDisplayName);
+        bus.answer(AccountApi.READ_PROFILE, accounts::readProfile);
+        bus.answer(AccountApi.SET_CHECKLIST, accounts::setChecklist);
         bus.answer(AccountApi.SET_DISPLAY_NAME, accounts::setDisplayName);
         bus.answer(AccountApi.DELETE, request -> accounts.delete(request).andThen(this::announce));
         bus.answer(AccountApi.RESET, request -> accounts.reset(request).andThen(this::announce));

@@ -199,6 +199,24 @@ paths:
         '204':
           description: Signed out. Access tokens remain valid.
         default: {$ref: '#/components/responses/Problem'}
+  /api/checklist:
+    put:
+      tags: [session]
+      operationId: setChecklist
+      x-access: member
+      summary: Dismiss your checklist of the first run, or show it again.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [dismissed], additionalProperties: false, properties: {dismissed: {type: boolean}}}
+      responses:
+        '200':
+          description: The state as it is stored.
+          content:
+            application/json:
+              schema: {type: object, required: [dismissed], properties: {dismissed: {type: boolean}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/display-name:
     put:
       tags: [session]
@@ -7554,6 +7572,7 @@ components:
             id: {type: integer}
             name: {type: string}
             displayName: {type: string, description: 'Absent if none is set, or if the database does not respond within a second.'}
+        checklistDismissed: {type: boolean, description: Whether the checklist of the first run is dismissed or complete. Absent if the database does not respond within a second.}
         open: {type: boolean, description: Whether requests from the server's own machine need no token.}
         version: {type: string}
         commit: {type: string, description: 'The Git commit from which the program was built, followed by `-dirty` if the sources had uncommitted changes. Absent if they were not a Git checkout.'}

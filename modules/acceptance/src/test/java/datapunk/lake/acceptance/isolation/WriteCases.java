@@ -99,6 +99,7 @@ final class WriteCases {
                 "{'name':'Member {number}','password':'password of {number}'}",
                 "session");
         cases.add(new Write(Request.of("POST /api/session/handover").using("session"), OWN, "sign_in_code"));
+        add(OWN, "PUT /api/checklist", "{'dismissed':true}", "account");
         add(OWN, "PUT /api/display-name", "{'displayName':'Kim'}", "account");
         cases.add(new Write(Request.of("DELETE /api/session").using("session"), OWN, "session"));
         add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");

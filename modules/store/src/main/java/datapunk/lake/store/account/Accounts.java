@@ -126,22 +126,29 @@ public final class Accounts {
         return change("member_disable", Tuple.of(request.owner().shard(), request.disabled()));
     }
 
-    /** See {@link AccountApi#READ_DISPLAY_NAME}. */
-    public Future<AccountApi.DisplayName> readDisplayName(AccountApi.ReadDisplayName request) {
-        return toDisplayName(run("display_name", Tuple.of(request.owner().shard())));
+    /** See {@link AccountApi#READ_PROFILE}. */
+    public Future<AccountApi.Profile> readProfile(AccountApi.ReadProfile request) {
+        return requireRow(run("profile", Tuple.of(request.owner().shard())))
+                .map(row -> new AccountApi.Profile(Optional.ofNullable(row.getString(0)), row.getBoolean(1)));
     }
 
     /** See {@link AccountApi#SET_DISPLAY_NAME}. */
     public Future<AccountApi.DisplayName> setDisplayName(AccountApi.SetDisplayName request) {
         Tuple values = Tuple.of(request.owner().shard())
                 .addString(request.displayName().orElse(null));
-        return toDisplayName(write("display_name_set", values));
+        return requireRow(write("display_name_set", values))
+                .map(row -> new AccountApi.DisplayName(Optional.ofNullable(row.getString(0))));
     }
 
-    private static Future<AccountApi.DisplayName> toDisplayName(Future<RowSet<Row>> result) {
+    /** See {@link AccountApi#SET_CHECKLIST}. */
+    public Future<AccountApi.Checklist> setChecklist(AccountApi.SetChecklist request) {
+        return requireRow(write("checklist_set", Tuple.of(request.owner().shard(), request.dismissed())))
+                .map(row -> new AccountApi.Checklist(row.getBoolean(0)));
+    }
+
+    private static Future<Row> requireRow(Future<RowSet<Row>> result) {
         return result.recover(error -> Future.failedFuture(SqlFaults.of(error)))
-                .map(rows -> rows.stream().findAny().orElseThrow(UNKNOWN::exception))
-                .map(row -> new AccountApi.DisplayName(Optional.ofNullable(row.getString(0))));
+                .map(rows -> rows.stream().findAny().orElseThrow(UNKNOWN::exception));
     }
 
     /** See {@link AccountApi#DELETE}. */

@@ -111,7 +111,8 @@ public final class Schema {
             "V096_photo_embeddings",
             "V097_language_model",
             "V098_contained_files",
-            "V099_icloud_photos");
+            "V099_icloud_photos",
+            "V100_checklist");
 
     private Schema() {}
 

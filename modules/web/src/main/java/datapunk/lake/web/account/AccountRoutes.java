@@ -56,9 +56,10 @@ public final class AccountRoutes {
         this.local = local;
     }
 
-    /** Adds the administrator's routes, and the one with which any account names itself. */
+    /** Adds the administrator's routes, and those with which any account changes its own profile. */
     public void add(Router router) {
         respond(router.put("/api/display-name").handler(JsonBody.receiver()), this::setDisplayName);
+        respond(router.put("/api/checklist").handler(JsonBody.receiver()), this::setChecklist);
         serve(router.get(PATH), _ -> list());
         serve(
                 router.post(PATH).handler(JsonBody.receiver()),
@@ -105,6 +106,14 @@ public final class AccountRoutes {
         return bus.ask(
                         AccountApi.SET_DISPLAY_NAME,
                         new AccountApi.SetDisplayName(Caller.of(ctx).owner(), name))
+                .map(RecordJson::write);
+    }
+
+    private Future<JsonObject> setChecklist(RoutingContext ctx) {
+        boolean dismissed = BodyFields.read(ctx).allow("dismissed").require("dismissed", Boolean.class);
+        return bus.ask(
+                        AccountApi.SET_CHECKLIST,
+                        new AccountApi.SetChecklist(Caller.of(ctx).owner(), dismissed))
                 .map(RecordJson::write);
     }
 

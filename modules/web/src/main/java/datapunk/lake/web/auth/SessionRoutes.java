@@ -73,10 +73,10 @@ public final class SessionRoutes {
         // The page must also open while the database is away.
         Responses.reply(
                 ctx,
-                bus.ask(AccountApi.READ_DISPLAY_NAME, new AccountApi.ReadDisplayName(caller.owner()))
+                bus.ask(AccountApi.READ_PROFILE, new AccountApi.ReadProfile(caller.owner()))
                         .map(found -> {
                             found.displayName().ifPresent(name -> account.put("displayName", name));
-                            return session;
+                            return session.put("checklistDismissed", found.checklistDismissed());
                         })
                         .otherwise(session));
     }

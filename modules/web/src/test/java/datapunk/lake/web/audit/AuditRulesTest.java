@@ -82,6 +82,7 @@ class AuditRulesTest {
             POST /api/geofences
             PATCH /api/geofences/{id}
             PATCH /api/live/devices/{id}
+            PUT /api/checklist
             PUT /api/display-name
             PUT /api/search/settings
             PUT /api/documents/ocr

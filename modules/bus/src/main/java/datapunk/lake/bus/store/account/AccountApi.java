@@ -39,9 +39,12 @@ public final class AccountApi {
      */
     public static final Call<DeleteMember, AccountStatus> DELETE = new Call<>("store.member.delete", SHORT);
 
-    /** Reads the display name. The deadline is short, because a page waits for it when it opens. */
-    public static final Call<ReadDisplayName, DisplayName> READ_DISPLAY_NAME =
-            new Call<>("store.displayname.read", Duration.ofSeconds(1));
+    /** Reads the profile. The deadline is short, because a page waits for it when it opens. */
+    public static final Call<ReadProfile, Profile> READ_PROFILE =
+            new Call<>("store.profile.read", Duration.ofSeconds(1));
+
+    /** Dismisses the checklist of the first run, or shows it again. */
+    public static final Call<SetChecklist, Checklist> SET_CHECKLIST = new Call<>("store.checklist.set", SHORT);
 
     /** Sets or removes the display name. */
     public static final Call<SetDisplayName, DisplayName> SET_DISPLAY_NAME = new Call<>("store.displayname.set", SHORT);
@@ -122,8 +125,17 @@ public final class AccountApi {
     /** The name that an account has chosen for itself. It is not unique, and never selects an account. */
     public record DisplayName(Optional<String> displayName) implements BusMessage {}
 
-    /** Asks for a display name. */
-    public record ReadDisplayName(Owner owner) implements BusMessage {}
+    /** What an account has chosen for itself in the web interface. */
+    public record Profile(Optional<String> displayName, boolean checklistDismissed) implements BusMessage {}
+
+    /** Asks for a profile. */
+    public record ReadProfile(Owner owner) implements BusMessage {}
+
+    /** The stored state of the checklist. Its steps are derived from the account's data. */
+    public record Checklist(boolean dismissed) implements BusMessage {}
+
+    /** Asks to dismiss the checklist, or to show it again. */
+    public record SetChecklist(Owner owner, boolean dismissed) implements BusMessage {}
 
     /** Asks to set a display name, or to remove it if it is empty. */
     public record SetDisplayName(Owner owner, Optional<String> displayName) implements BusMessage {}

@@ -1,1 +1,0 @@
-select display_name from account where shard_key = $1
