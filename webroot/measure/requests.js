@@ -6,6 +6,7 @@ import { launch } from './chromium.js'
  * no more, and then passed on together. Each such wave therefore has the requests that had to wait for the one before.
  *
  * The arguments are a sign-in link and addresses such as `#/mail`. The address `#` stands for loading the whole interface.
+ * If an address has a parameter such as `on=2025-12-20`, the browser's clock starts at noon of that day.
  */
 
 const [link = '', ...addresses] = process.argv.slice(2)
@@ -25,11 +26,23 @@ function skipDrawing() {
   for (const name of ['clear', 'drawArrays', 'drawElements']) Object.assign(WebGL2RenderingContext.prototype, { [name]: () => {} })
 }
 
+/** Playwright's own clock would also replace timers and animation frames. @param {number} millis */
+function shiftClock(millis) {
+  const Real = Date
+  const now = () => Real.now() + millis
+  globalThis.Date = new Proxy(Real, {
+    construct: (_, given) => Reflect.construct(Real, given.length ? given : [now()]),
+    get: (_, name) => (name === 'now' ? now : Reflect.get(Real, name)),
+  })
+}
+
 /**
  * @param {import('playwright-core').Page} page a new tab
  * @param {string} address
  */
 async function recordWaves(page, address) {
+  const day = new URLSearchParams(address.split('?')[1]).get('on')
+  if (day) await page.addInitScript(shiftClock, Date.parse(`${day}T12:00:00Z`) - Date.now())
   if (address !== '#') {
     await page.goto(`${lake}/#/parts`)
     await page.waitForFunction(isSettled)

@@ -46,9 +46,11 @@
     onopen: (entry: Entry, row: HTMLElement) => void
     /** The entries of each part of the day, if it has several. */
     day?: Entry[][]
+    /** The rows that are unfolded at first. */
+    expanded?: Family[]
   }
   /** What was read, written, seen and done during a stay or way, in quiet rows. */
-  let { entries, isWay, zone, since, open, onopen, day }: Props = $props()
+  let { entries, isWay, zone, since, open, onopen, day, expanded = [] }: Props = $props()
 
   /** So many are shown of an opened row at first. */
   const MOST = 50
@@ -59,7 +61,7 @@
   }
   const iconOf = (e: Entry) => (e.session ? Music : ICONS[familyOf(e)])
   const roomy = $derived(isRoomy(day ?? [entries]))
-  let unfolded = $derived<string[]>(roomy ? ['mail'] : [])
+  let unfolded = $derived<string[]>(roomy ? ['mail', ...expanded] : expanded)
   let whole = $state<string[]>([])
 
   const rows = $derived(rowsOf(entries, roomy))

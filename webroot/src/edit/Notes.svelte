@@ -19,10 +19,12 @@
   interface Props {
     anchor: api.NoteAnchor
     placeId?: string
+    /** With it, an empty note is an open field. */
+    prompt?: string
     onload?: (hasNote: boolean) => void
   }
   /** The note on a day, place or trip. There are several if places or trips with notes have become one. */
-  let { anchor, placeId, onload }: Props = $props()
+  let { anchor, placeId, prompt, onload }: Props = $props()
 
   const s = w.edit.note
   const LONGEST = 10_000
@@ -69,12 +71,14 @@
 
 <div class="notes" bind:this={root} data-testid="notes">
   {#each all ? slots : [] as slot (slot.key)}
-    {@const draft = drafts.get(slot.key)}
+    {@const draft = drafts.get(slot.key) ?? (prompt && !slot.text ? '' : undefined)}
     {#if draft !== undefined}
       <form onsubmit={(e) => { e.preventDefault(); void save(slot, draft.trim()) }}>
-        <textarea class="input" rows="4" aria-label={s.label} aria-invalid={draft.length > LONGEST} value={draft} oninput={(e) => drafts.set(slot.key, e.currentTarget.value)} onkeydown={(e) => onkeydown(e, slot)}></textarea>
+        <textarea class="input" rows={prompt ? 3 : 4} aria-label={s.label} placeholder={prompt} aria-invalid={draft.length > LONGEST} value={draft} oninput={(e) => drafts.set(slot.key, e.currentTarget.value)} onkeydown={(e) => onkeydown(e, slot)}></textarea>
         <p class="wrong" role="alert">{draft.length > LONGEST ? s.tooLong(count(LONGEST)) : ''}</p>
-        <div class="actions"><button class="button primary" disabled={busy || draft.length > LONGEST}>{w.save}</button><button type="button" class="button plain" onclick={() => edit(slot, undefined)}>{w.cancel}</button></div>
+        {#if drafts.has(slot.key)}
+          <div class="actions"><button class="button primary" disabled={busy || draft.length > LONGEST}>{w.save}</button><button type="button" class="button plain" onclick={() => edit(slot, undefined)}>{w.cancel}</button></div>
+        {/if}
       </form>
     {:else if slot.text}
       <div class="text" data-testid="note"><NoteText text={slot.text} /></div>
@@ -116,6 +120,11 @@
     padding-block: var(--s8);
     font: inherit;
     resize: vertical;
+  }
+
+  textarea::placeholder {
+    color: var(--dim);
+    opacity: 1;
   }
 
   .actions {

@@ -28,10 +28,7 @@
     <h1 class="large"><Rich text={s.title(sources.filter(needsData).length, sources.length)} /></h1>
     <div class="source-grid axis"><YearAxis {axis} /></div>
     <ul class="rows">{#each sources as source (source.id)}<SourceRow {source} {axis} />{/each}</ul>
-    <p class="actions">
-      <a class="button" href="#/add">{w.bar.addData}</a>
-      {#if lake.isOwner}<a class="button plain" href="#/alerts">{s.reminders}</a>{/if}
-    </p>
+    {#if lake.isOwner}<p class="actions"><a class="link" href="#/alerts">{s.reminders}</a></p>{/if}
   {:else}
     <h1>{w.pages.sources}</h1>
     <LoadState of={loaded} />

@@ -57,7 +57,7 @@
     <section data-testid="today">
       <h2>{w.pages.today}</h2>
       <DaySummary {day} data={todayData} nothing={s.nothingYet} />
-      <Notes anchor={{ subject: 'day', date: isoOf(day) }} />
+      <Notes anchor={{ subject: 'day', date: isoOf(day) }} prompt={s.notePrompt} />
     </section>
 
     <div class="beside">

@@ -33,7 +33,7 @@
       <Chevron size={18} strokeWidth={1.75} aria-hidden="true" />
       <span>
         <b><bdi>{name}</bdi></b>{#if needsData(source)}<TriangleAlert size={16} strokeWidth={1.75} role="img" aria-label={s.needsData} />{/if}
-        <br /><SourceStatus {source} />{#each notes as note (note)}<span class="dim small after">{note}</span>{/each}
+        <span class="status dim small"><SourceStatus {source} />{notes.map((note) => ` · ${note}`).join('')}</span>
       </span>
     </button>
     <CoverageBar {source} {axis} />
@@ -75,8 +75,8 @@
     vertical-align: -2px;
   }
 
-  .after::before {
-    content: ' · ';
+  .status {
+    display: block;
   }
 
   .tools {
@@ -87,5 +87,11 @@
 
   .details {
     padding: var(--s8) 0 var(--s8) 26px;
+  }
+
+  @media (max-width: 700px) {
+    .tools {
+      flex-direction: column-reverse;
+    }
   }
 </style>

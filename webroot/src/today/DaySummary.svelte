@@ -36,7 +36,7 @@
     {/if}
     <DayValues values={data.values} />
     {#if entries.length}
-      <Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={undefined} onopen={({ id }) => router.navigate({ page: 'day', id: isoOf(day), entry: id })} />
+      <Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={undefined} expanded={['event']} onopen={({ id }) => router.navigate({ page: 'day', id: isoOf(day), entry: id })} />
     {/if}
   {:else}
     <p class="lead dim" role="status">{w.day.loading}</p>

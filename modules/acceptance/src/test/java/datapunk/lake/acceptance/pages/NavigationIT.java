@@ -52,13 +52,13 @@ class NavigationIT extends BrowserTestCase {
         for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
             BrowserSession session = signIn(screen);
             Set<String> missing = Stream.of(
-                            ("map places trips years photos people mail chats vitals documents family geofences add accounts settings/export"
+                            ("today sources map places trips years photos people mail chats vitals documents family geofences add accounts settings/export"
                                             + " browse/music browse/films browse/web browse/posts browse/notes browse/appointments")
                                     .split(" "))
                     .map(page -> "#/" + page)
                     .collect(Collectors.toCollection(TreeSet::new));
             assertThat(session.page.locator("nav[aria-label=Main] > :is(a, button):not(.small):visible"))
-                    .hasCount(screen.equals(Screen.PHONE) ? 5 : 6);
+                    .hasCount(screen.equals(Screen.PHONE) ? 6 : 7);
             Locator menus = session.page.locator("[data-testid^=menu-]:visible");
             for (Locator menu : menus.all()) {
                 menu.click();

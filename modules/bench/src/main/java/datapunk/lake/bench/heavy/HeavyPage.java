@@ -38,6 +38,8 @@ record HeavyPage(String address, boolean isBounded) {
 
     /** These count, rank or draw a long period. */
     private static final List<String> TOTALS = List.of(
+            "today?on=" + HeavyLife.END.minusDays(12),
+            "sources",
             "life",
             "map",
             "map@5.12,52.09,12",
