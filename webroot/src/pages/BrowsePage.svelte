@@ -1,6 +1,7 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
   import { listTopicRecords, summariseTopic, type TopicRecords } from '../api/topics'
+  import Ahead from '../browse/Ahead.svelte'
   import { widen } from '../browse/columns'
   import RecordList from '../browse/RecordList.svelte'
   import TimeChart from '../browse/TimeChart.svelte'
@@ -25,10 +26,12 @@
   const { service, row } = $derived(router.route.options ?? {})
   const findMidnight = (date: string | undefined) => date && hereOn(dayOf(date)).start
   const filter = $derived({ from: findMidnight(range?.from), to: findMidnight(range?.to), zone: hereOn(today()).zone, service, row })
+  /** Unfiltered appointments from today on have a section of their own. */
+  const hasAhead = $derived(topic === 'appointments' && !range && !service && !row)
   const key = $derived(JSON.stringify([topic, filter]))
 
   async function loadNext(shown: TopicRecords | undefined, signal: AbortSignal): Promise<TopicRecords> {
-    const page = await listTopicRecords(topic, filter, shown?.next ?? undefined, signal)
+    const page = await listTopicRecords(topic, hasAhead ? { ...filter, to: hereOn(today()).start } : filter, shown?.next ?? undefined, signal)
     return { ...page, results: [...(shown?.results ?? []), ...page.results] }
   }
 
@@ -69,6 +72,7 @@
       </button>
     {/each}
   </div>
+  {#if hasAhead && summary.value?.total !== 0}<Ahead />{/if}
   <LoadState of={summary} />
   {#if summary.value}
     <TimeChart days={summary.value.days} describe={s.counts[topic]} />
@@ -78,8 +82,10 @@
   {/if}
   <div class="records">
     {#if !summary.error}<LoadState of={records} />{/if}
-    {#if records.value?.results.length}<RecordList hits={records.value.results} />
-    {:else if records.value && !records.value.indexing}
+    {#if records.value?.results.length}
+      {#if hasAhead}<h2 class="past">{w.periods.past}</h2>{/if}
+      <RecordList hits={records.value.results} />
+    {:else if records.value && !records.value.indexing && !(hasAhead && summary.value?.total)}
       <p>{#if range || service || row}{s.noneFiltered}{:else}{s.none} <a class="link" href="#/add">{w.bar.addData}</a>{/if}</p>
     {/if}
     {#if records.value?.next}<button class="button" aria-busy={records.isExtending} onclick={() => records.extend(loadNext)}>{w.people.earlier}</button>{/if}
@@ -99,6 +105,10 @@
     max-width: 60vw;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+
+  .past {
+    margin-bottom: var(--s8);
   }
 
   .records {

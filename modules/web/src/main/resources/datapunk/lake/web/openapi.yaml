@@ -2449,7 +2449,7 @@ paths:
       operationId: life
       x-access: member
       summary: Get an overview of your whole history.
-      description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface. Days that the timeline does not cover count if they have photos or emails.
+      description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface. Days that the timeline does not cover count if they have other records or a note.
       parameters:
         - {name: zone, in: query, description: Time zone for the dates of photos and emails on days when your own zone is unknown., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -3617,7 +3617,9 @@ paths:
         - {name: type, in: query, schema: {type: string, enum: [pdf, word, spreadsheet, presentation, text]}}
         - {name: year, in: query, description: Use 0 for documents without a date., schema: {type: integer, minimum: 0, maximum: 9999}}
         - {name: source, in: query, schema: {type: string, enum: [file, email, chat]}}
-        - {name: zone, in: query, description: The time zone in which years are counted., schema: {type: string, default: UTC}}
+        - {name: from, in: query, description: The first day of a period. It needs `to`., schema: {type: string, format: date}}
+        - {name: to, in: query, description: The day after the period. The counts then cover only its documents., schema: {type: string, format: date}}
+        - {name: zone, in: query, description: The time zone of the years and days of messages., schema: {type: string, default: UTC}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 60}}
         - {$ref: '#/components/parameters/After'}
       responses:
@@ -8027,7 +8029,7 @@ components:
               items: {$ref: '#/components/schemas/Pair'}
             other_days:
               type: array
-              description: Ranges of days that are known only from photos, emails or chats, in the same form.
+              description: Ranges of days that are known only from other records than stays and moves, in the same form.
               items: {$ref: '#/components/schemas/Pair'}
             km: {type: array, description: Kilometres travelled on each day., items: {type: number}}
             homes:
@@ -10374,7 +10376,14 @@ components:
       type: object
       required: [results, next, indexing]
       properties:
-        results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
+        results:
+          type: array
+          items:
+            type: object
+            allOf: [{$ref: '#/components/schemas/SearchResult'}]
+            properties:
+              local_time: {type: string, description: 'The start of an appointment as HH:mm. Absent if it lasts all day.'}
+              lines: {type: array, items: {type: string}, description: 'The first eight lines of an appointment, note or task, and `…` if there are more.'}
         next: {type: [string, 'null']}
         indexing: {type: boolean, description: Whether the latest changes are still missing.}
     SearchRecord:

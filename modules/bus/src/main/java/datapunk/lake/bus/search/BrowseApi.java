@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions.Listening;
@@ -89,6 +90,20 @@ public final class BrowseApi {
     public record ListRecords(Selection selection, int limit, Optional<String> after) implements BusMessage {}
 
     /** One page of records. */
-    public record TopicRecords(List<SearchHit> results, Optional<String> next, boolean indexing)
+    public record TopicRecords(List<TopicRecord> results, Optional<String> next, boolean indexing)
             implements BusMessage {}
+
+    /**
+     * A record in the list of a topic.
+     *
+     * @param localTime the start of an appointment as HH:mm, or empty if it lasts all day
+     * @param lines the beginning of the text of an appointment, note or task, line by line
+     */
+    public record TopicRecord(
+            @JsonField(inline = true) SearchHit hit,
+
+            @JsonField(value = "local_time", omitEmpty = true)
+            String localTime,
+
+            @JsonField(omitEmpty = true) List<String> lines) {}
 }

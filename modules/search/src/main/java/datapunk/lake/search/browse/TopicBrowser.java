@@ -119,7 +119,7 @@ public final class TopicBrowser {
             next = Optional.of(latest.lastKey().format());
         }
         return new TopicRecords(
-                data.openIndex().loadHits(List.copyOf(latest.values()), data.asker()), next, isIndexing());
+                data.openIndex().loadRecords(List.copyOf(latest.values()), data.asker()), next, isIndexing());
     }
 
     private static boolean isSkipped(Selection selection, Activity record) {

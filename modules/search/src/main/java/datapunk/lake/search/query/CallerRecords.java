@@ -1,7 +1,7 @@
 package datapunk.lake.search.query;
 
 import datapunk.lake.bus.search.AnswersApi.Asker;
-import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.BrowseApi.TopicRecord;
 import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
@@ -9,7 +9,6 @@ import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.VisibleRecords;
-import datapunk.lake.search.text.Highlighter;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
@@ -51,11 +50,10 @@ public final class CallerRecords implements VisibleRecords {
     }
 
     /** Loads documents as results, in the same order and without those whose record is gone. */
-    public List<SearchHit> loadHits(List<Integer> docs, Asker asker) throws IOException {
-        var plain = new Highlighter(Set.of(), Set.of(), List.of());
+    public List<TopicRecord> loadRecords(List<Integer> docs, Asker asker) throws IOException {
         boolean showsPlaces = asker.allowed().contains(KindGroup.PLACES);
-        return new Hits(snapshot(), visible.filter().period(), plain, showsPlaces, asker.zone())
-                .of(docs.stream()
+        return new Hits(snapshot(), visible.filter().period(), Hits.PLAIN, showsPlaces, asker.zone())
+                .listRecords(docs.stream()
                         .map(doc -> new Candidate(doc, 0, 0, 0, Match.FILTER))
                         .toList());
     }

@@ -1,11 +1,13 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.bus.search.BrowseApi.TopicRecord;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.bus.search.SearchHit.Where;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.WallClock;
+import datapunk.lake.model.Fix;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
@@ -19,10 +21,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,15 +39,58 @@ import java.util.stream.Stream;
  * @param zone the caller's, for records of which it is unknown where they happened
  */
 record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter, boolean showsPlaces, ZoneId zone) {
+    /** Marks no words. */
+    static final Highlighter PLAIN = new Highlighter(Set.of(), Set.of(), List.of());
+
+    private static final int MAX_LINES = 8;
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+    private static final Set<ObservationKind> WRITTEN_IN_LINES =
+            Set.of(ObservationKind.EVENT, ObservationKind.NOTE, ObservationKind.TASK);
 
     /** The results in the same order, without those whose record is gone. */
     List<SearchHit> of(List<Candidate> candidates) throws IOException {
+        return load(candidates, (hit, _) -> hit);
+    }
+
+    /** The same, with the times and lines that the list of a topic shows. */
+    List<TopicRecord> listRecords(List<Candidate> candidates) throws IOException {
+        return load(candidates, (hit, item) -> new TopicRecord(hit, formatLocalTime(hit, item), listLines(item)));
+    }
+
+    /** An appointment of whole days is stored as a midnight without a zone. */
+    private String formatLocalTime(SearchHit hit, FeedItem item) {
+        boolean isWholeDay = item.wallClock() && item.key().start() % Fix.DAY == 0;
+        return hit.time()
+                .filter(_ -> item.kind() == ObservationKind.EVENT && !isWholeDay)
+                .map(time -> CLOCK.format(time.atZone(findZone(item, locality(item)))))
+                .orElse("");
+    }
+
+    private static List<String> listLines(FeedItem item) {
+        if (!WRITTEN_IN_LINES.contains(item.kind())) {
+            return List.of();
+        }
+        List<String> lines = item.texts()
+                .body()
+                .lines()
+                .filter(line -> !line.isBlank())
+                .limit(MAX_LINES + 1)
+                .map(line -> PLAIN.snippet(List.of(line)).value())
+                .toList();
+        return lines.size() > MAX_LINES
+                ? Stream.concat(lines.stream().limit(MAX_LINES), Stream.of("…")).toList()
+                : lines;
+    }
+
+    private <T> List<T> load(List<Candidate> candidates, BiFunction<SearchHit, FeedItem, T> describe)
+            throws IOException {
         Map<Integer, Match> matches = candidates.stream().collect(Collectors.toMap(Candidate::doc, Candidate::match));
-        Map<Integer, SearchHit> hits = new HashMap<>();
+        Map<Integer, T> hits = new HashMap<>();
         snapshot.load(
                 matches.keySet(),
                 true,
-                (doc, item) -> hits.put(doc, of(doc, item, matches.getOrDefault(doc, Match.FILTER))));
+                (doc, item) ->
+                        hits.put(doc, describe.apply(of(doc, item, matches.getOrDefault(doc, Match.FILTER)), item)));
         return candidates.stream()
                 .flatMap(one -> Stream.ofNullable(hits.get(one.doc())))
                 .toList();
@@ -49,10 +98,7 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
 
     SearchHit of(int doc, FeedItem item, Match match) {
         Locality locality = locality(item);
-        // An all-day event or a note on a day is on that date for every viewer.
-        boolean isDate = item.wallClock()
-                && (item.kind() == ObservationKind.EVENT || item.feed().equals(Kinds.LAKE));
-        ZoneId local = isDate || locality.timeZone().isEmpty() ? zone : ZoneId.of(locality.timeZone());
+        ZoneId local = findZone(item, locality);
         long indexed = item.key().start();
         long start = item.kind() == ObservationKind.PLACE ? period.findVisit(item.version(), indexed) : indexed;
         Optional<Instant> time = start == FeedItem.NO_TIME
@@ -78,6 +124,13 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
                 match,
                 item.tags().isCancelled());
+    }
+
+    private ZoneId findZone(FeedItem item, Locality locality) {
+        // An all-day event or a note on a day is on that date for every viewer.
+        boolean isDate = item.wallClock()
+                && (item.kind() == ObservationKind.EVENT || item.feed().equals(Kinds.LAKE));
+        return isDate || locality.timeZone().isEmpty() ? zone : ZoneId.of(locality.timeZone());
     }
 
     private static Optional<LocalDate> findDocumentDate(FeedItem item) {
