@@ -12,7 +12,9 @@ import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.SourceClient;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -97,6 +99,14 @@ class SourcesIT {
         assertEquals(List.of(), describe("id"));
         new LakeHttp(lake).upload(new LakeHttp.Upload(export));
         assertEquals(List.of("google.timeline ended 365"), describe("id", "state", "interval"));
+    }
+
+    @Test
+    void documentsCoverTheirDates() throws IOException {
+        lake.load(Files.writeString(folder.resolve("2021-03-04 Lease.txt"), "The flat has two rooms."));
+        JsonObject source =
+                new SourceClient(lake.client).list().getJsonArray("sources").getJsonObject(0);
+        assertEquals("2021-03-04", source.getJsonObject("coverage").getString("last"));
     }
 
     @Test

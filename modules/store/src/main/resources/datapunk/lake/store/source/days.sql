@@ -9,11 +9,15 @@ cross join lateral (
                  union all
                  select day from block where shard_key = $1 and stream = s.id and day between $2 and $3
                  union all
-                 -- What has a time that may change, such as an appointment, is not in the days of its stream.
+                 -- What has a time that may change, such as an appointment or a file, is not in the days of its stream.
                  select day
                  from (select distinct (t_start at time zone 'UTC')::date - date '1970-01-01' as day
                        from current_item
-                       where shard_key = $1 and stream = s.id and t = '-infinity' and isfinite(t_start)) changeable
+                       where shard_key = $1 and stream = s.id and t = '-infinity' and isfinite(t_start)
+                       union all
+                       select (coalesce(named, created) at time zone 'UTC')::date - date '1970-01-01'
+                       from document_text
+                       where s.kind = 'document' and shard_key = $1 and stream = s.id and t = '-infinity') changeable
                  where day between $2 and $3) as days
 ) d
 -- The time of an address book's card or of a device's settings says nothing about the source's use.
