@@ -38,7 +38,7 @@
 </script>
 
 <article bind:clientWidth={width} data-testid="memory">
-  <p class="small dim">{w.memories.yearsAgo(memory.yearsAgo, memory.offset === 0)}{#if trip && life}{' · '}<a class="link" href={href('trip', isoOf(trip.from))}>{trip.name ?? w.day.partOf(tripTitle(life, trip))}</a>{/if}</p>
+  <p class="small dim">{w.memories.yearsAgo(memory.yearsAgo, memory.offset === 0)}{#if trip && life}&nbsp;· <a class="link" href={href('trip', isoOf(trip.from))}>{trip.name ?? w.day.partOf(tripTitle(life, trip))}</a>{/if}</p>
   <p><a class="day" href={href('day', isoOf(day))}>{#if title}<b>{title}</b> <span class="dim">{fullDay(day)}</span>{:else}<b>{fullDay(day)}</b>{/if}</a></p>
   {#if note}<p class="note">{note}</p>{/if}
   {#if shown.length}<div class="photos"><Strip photos={shown} {columns} more={photos - shown.length} onopen={(photo) => viewer.openIn(filter, photo)} /></div>{/if}

@@ -45,7 +45,7 @@
   <section data-testid="period-health">
     <h2>{w.pages.vitals}</h2>
     {#if failed}<LoadState of={failed} />{/if}
-    <ul>
+    <ul class="value-cards">
       {#each tiles as { name, value, detail } (name)}
         <li><a href={address}><span class="dim small">{name}</span> <b class="num">{value}</b> <span class="dim small">{detail}</span></a></li>
       {/each}
@@ -59,24 +59,6 @@
   }
 
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(128px, 1fr));
-    gap: var(--s8);
     margin-top: var(--s8);
-  }
-
-  a {
-    display: grid;
-    align-content: start;
-    height: 100%;
-    padding: var(--s8) var(--s12);
-    border: 1px solid var(--line);
-    border-radius: var(--r);
-    background: var(--sheet);
-    overflow-wrap: anywhere;
-  }
-
-  a:hover {
-    background: var(--press);
   }
 </style>

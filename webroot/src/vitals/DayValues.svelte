@@ -10,7 +10,7 @@
 </script>
 
 {#if values.length}
-  <ul aria-label={w.pages.vitals} data-testid="day-values">
+  <ul class="value-cards" aria-label={w.pages.vitals} data-testid="day-values">
     {#each values as series (series.kind)}
       {#each series.points as p (p.date)}
         <li>
@@ -27,24 +27,6 @@
 
 <style>
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(128px, 1fr));
-    gap: var(--s8);
     margin: var(--s16) 0;
-  }
-
-  a {
-    display: grid;
-    align-content: start;
-    height: 100%;
-    padding: var(--s8) var(--s12);
-    border: 1px solid var(--line);
-    border-radius: var(--r);
-    background: var(--sheet);
-    overflow-wrap: anywhere;
-  }
-
-  a:hover {
-    background: var(--press);
   }
 </style>
