@@ -13,6 +13,7 @@ import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.MockAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,7 @@ class ConnectionsPageIT extends BrowserTestCase {
     void anErrorHasOneReasonAndItsSwitchAndImportedPhonesArePastDevices(@TempDir Path folder) throws IOException {
         load(Files.writeString(folder.resolve("Records.json"), """
                 {"locations": [{"latitudeE7": 520000000, "longitudeE7": 50000000, "deviceTag": 77, "timestamp": "2019-05-01T12:00:00Z"}]}"""));
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
         try (BrowserSession session = open(Screen.PHONE).expecting("Failed to load resource")) {
             session.page.navigate(lake.link());

@@ -128,7 +128,7 @@ final class ReadCases {
             GET /api/histogram | {year}-05-01
             GET /api/devices | {word}
             GET /api/sources | 'fixes':{filePoints},
-            GET /api/sources/coverage | {word}
+            GET /api/sources/coverage | '{year}-05':
             GET /api/vitals | {year}-05-05
             GET /api/vitals/days | {year}-05-05
             GET /api/vitals/series | 'total':{steps}.0

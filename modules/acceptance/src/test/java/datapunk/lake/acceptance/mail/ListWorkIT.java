@@ -167,9 +167,10 @@ class ListWorkIT {
         JsonObject list = http.json("/api/documents");
         assertEquals(979, list.getInteger("total"));
         assertEquals(JsonObject.of("pdf", 50, "text", 934), list.getJsonObject("types"));
-        int buffers = countBuffers(Catalogue.class, "documents_list", "null, null, null, 0, 0, md5(''), 10");
+        String values = "null, null, null, 0, 0, md5(''), 10, null, null, null, null";
+        int buffers = countBuffers(Catalogue.class, "documents_list", values);
         assertTrue(buffers < 500, buffers + " buffers");
-        int rows = countRowsReread(explain(Catalogue.class, "documents_list", "null, null, null, 0, 0, md5(''), 10"));
+        int rows = countRowsReread(explain(Catalogue.class, "documents_list", values));
         assertTrue(rows < 500, rows + " rows");
     }
 }

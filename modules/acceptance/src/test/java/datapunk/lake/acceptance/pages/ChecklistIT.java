@@ -16,6 +16,7 @@ import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +42,15 @@ class ChecklistIT extends BrowserTestCase {
         super.startLake(folder.resolve("data"));
     }
 
+    /** The page reloads if it remembers another account, so that is set too. */
     private BrowserSession signIn(Screen screen, String secret, String language) {
+        JsonObject signedIn = MemberLake.json(200, new MemberLake(lake).send(secret, "GET", "/api/session", ""));
         BrowserSession session = open(screen);
-        session.page.addInitScript("""
+        session.page.addInitScript(
+                """
                 localStorage.setItem('lake-session', '%s')
-                localStorage.setItem('lake-look', '{"language":"%s"}')""".formatted(secret, language));
+                localStorage.setItem('lake-account', '%d')
+                localStorage.setItem('lake-look', '{"language":"%s"}')""".formatted(secret, signedIn.getJsonObject("account").getInteger("id"), language));
         return session.go("#/life");
     }
 
@@ -73,7 +78,7 @@ class ChecklistIT extends BrowserTestCase {
         load(Files.writeString(folder.resolve("letter.txt"), "Dear Sam"));
         Locator bar = session.byTestId("checklist-bar");
         assertThat(bar).containsText("2 of 5 done");
-        session.checkPage("checklist-bar");
+        session.awaitIdle().checkPage("checklist-bar");
         assertThat(session.go("#/today").byTestId("checklist")).containsText("2 of 5 done");
         session.screenshot("checklist-today");
         session.go("#/life");
@@ -88,7 +93,7 @@ class ChecklistIT extends BrowserTestCase {
         session.page.reload();
         bar.getByText("Getting started").click();
         assertThat(list.locator("[data-done=false] a")).hasText("Back up to another disk");
-        session.checkPage("checklist-settings");
+        session.awaitIdle().checkPage("checklist-settings");
 
         backUp();
         session.page.reload();
@@ -101,12 +106,13 @@ class ChecklistIT extends BrowserTestCase {
         byte[] calendar =
                 "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:1\r\nDTSTART:20200101T120000Z\r\nSUMMARY:Dentist\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
                         .getBytes(UTF_8);
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
-            try (exchange) {
-                exchange.sendResponseHeaders(200, calendar.length);
-                exchange.getResponseBody().write(calendar);
-            }
-        });
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, calendar.length);
+                        exchange.getResponseBody().write(calendar);
+                    }
+                });
         server.start();
         try {
             var connections = new ConnectionClient(lake.url(), lake.token());

@@ -72,7 +72,7 @@ class StandaloneJarIT {
             assertContains(LAKE + "devices add", shell.run(0, LAKE + "devices"));
             assertContains("-Xmx", shell.run(0, "LAKE_HEAP=1g " + LAKE + "status"));
             assertContains("Set LANG=", shell.run(2, "LANG= " + LAKE + "import \"$(printf 'K\\303\\266ln')\""));
-            assertContains("Commands:", shell.run(0, LAKE));
+            assertContains("Everyday commands:", shell.run(0, LAKE));
             assertSearchesByMeaning(shell);
             shell.run(0, LAKE + "stop");
         }
