@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.StoreWriteApi;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class LedgerSummary {
         } else {
             sentence = "Imported " + found + "."
                     + (duplicates > 0
-                            ? " The lake already had " + TextFormat.number(duplicates, "record") + " of them."
+                            ? " The lake already had " + TextFormat.number(duplicates) + " of these records."
                             : "");
         }
         // A number stays on the line of its noun.
@@ -111,8 +112,13 @@ public final class LedgerSummary {
                         .add(file);
             }
         }
-        sources.forEach((reason, in) -> add("Rejected " + TextFormat.number(counts.getOrDefault(reason, 0L), "record")
-                + " (" + reason + ") in " + nameFiles(in) + "."));
+        sources.forEach((reason, in) -> {
+            String records = TextFormat.number(counts.getOrDefault(reason, 0L), "record");
+            add(
+                    reason.equals(StoreWriteApi.LEFT_OUT)
+                            ? "Left out " + records + " in " + nameFiles(in) + ", as you asked."
+                            : "Rejected " + records + " (" + reason + ") in " + nameFiles(in) + ".");
+        });
         List<JsonObject> masked =
                 files.stream().filter(file -> countMasked(file) > 0).toList();
         if (!masked.isEmpty()) {

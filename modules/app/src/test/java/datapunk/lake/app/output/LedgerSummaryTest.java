@@ -48,9 +48,18 @@ class LedgerSummaryTest {
         JsonObject known = file("a.mbox", "mbox", 0, 2).put("observations", JsonObject.of("message", 2));
         assertEquals(List.of("Nothing new was imported. The lake already had 2 emails."), summarise(ledger(known)));
         assertEquals(
-                List.of("Imported 2 emails, 1 appointment. The lake already had 2 records of them."),
+                List.of("Imported 2 emails, 1 appointment. The lake already had 2 of these records."),
                 summarise(ledger(known, fileWith("a.ics", "ics", "event", 1))));
         assertEquals(List.of("Read 2 emails."), summarise(ledger(known).put("status", "undone")));
+    }
+
+    @Test
+    void doesNotCallWhatTheUserLeftOutRejected() {
+        JsonObject mail = file("a.mbox", "mbox", 0, 0)
+                .put("rejects", JsonArray.of(JsonObject.of("reason", "left-out-by-you", "count", 2)));
+        assertEquals(
+                List.of("Imported 1 appointment.", "  Left out 2 records in a.mbox, as you asked."),
+                summarise(ledger(mail, fileWith("a.ics", "ics", "event", 1))));
     }
 
     @Test
