@@ -17,7 +17,13 @@ public final class ElementNames {
     /** Followed by the code of a kind: how many of these items belong to places instead of the kind's group. */
     public static final String PLACES = "#places:";
 
+    /** Followed by a hash of its header: a table that was read as a bank statement. */
+    public static final String STATEMENT_LAYOUT = "#layout:";
+    /** Followed by a path: a table that may be a bank statement, but was not read as one. */
+    public static final String POSSIBLE_STATEMENT = "#possible-statement:";
+
     private ElementNames() {}
+
     /** The names that start with {@link #UNRECOGNISED_FILE}, the largest file first. */
     public static List<String> sortUnrecognisedFiles(Map<String, Long> elements) {
         return elements.entrySet().stream()
@@ -30,6 +36,8 @@ public final class ElementNames {
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
         return name.startsWith(PLACES)
+                || name.startsWith(STATEMENT_LAYOUT)
+                || name.startsWith(POSSIBLE_STATEMENT)
                 || name.startsWith(DECLARED)
                 || name.startsWith(UNRECOGNISED_FILE)
                 || name.equals(UNRECOGNISED_BYTES);

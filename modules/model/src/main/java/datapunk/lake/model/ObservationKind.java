@@ -65,6 +65,8 @@ public enum ObservationKind implements SelectableKind {
     CALL,
     /** A post on a social network. */
     POST,
+    /** Money that left or entered an account. */
+    PAYMENT,
     /** Heartbeats per minute. */
     HEART_RATE("1/min"),
     /** Heartbeats per minute at rest. */
@@ -117,7 +119,7 @@ public enum ObservationKind implements SelectableKind {
     /** What happened at some moment and is told beside where somebody was. */
     public static final Set<ObservationKind> ENTRIES = Collections.unmodifiableSet(EnumSet.of(
             WORKOUT, NOTE, WEB_VISIT, SEARCH, WATCH, APP_USE, MESSAGE, EVENT, TASK, MEDIA, PURCHASE, INSTALL, SLEEP,
-            MEASURE, CHAT, CALL, POST));
+            MEASURE, CHAT, CALL, POST, PAYMENT));
 
     private final String code = name().toLowerCase(Locale.ROOT);
     private final String unit;
@@ -165,7 +167,8 @@ public enum ObservationKind implements SelectableKind {
      */
     public boolean isTimedByDevice() {
         return switch (this) {
-            case EVENT, TASK, CONTACT, DOCUMENT, MEDIA, MEMORY, MESSAGE, NOTE, PURCHASE, CHAT, CALL, POST -> false;
+            case EVENT, TASK, CONTACT, DOCUMENT, MEDIA, MEMORY, MESSAGE, NOTE, PURCHASE, CHAT, CALL, POST, PAYMENT ->
+                false;
             default -> true;
         };
     }

@@ -9147,11 +9147,11 @@ components:
     DataKind:
       type: string
       description: A kind of data. `GET /api/kinds` lists what each includes.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices]
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money]
     SelectedKind:
       type: string
       description: A kind of data, or a part of one. `music` and `films` belong to `web`, and `notes` to `documents`.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, music, films, notes]
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, music, films, notes]
     KindsCounted:
       type: object
       required: [records, placeFiles, quarantined]

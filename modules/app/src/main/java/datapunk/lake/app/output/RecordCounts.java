@@ -33,6 +33,7 @@ final class RecordCounts {
             new Noun("song or video", "songs and videos", List.of("watch")),
             new Noun("app activity", "app activities", List.of("app_use")),
             new Noun("purchase", "purchase"),
+            new Noun("payment", "payment"),
             new Noun("app installed", "apps installed", List.of("install")),
             new Noun("measurement", "measure"));
 

@@ -40,11 +40,13 @@ public enum KindGroup {
     /** Notes and other files with text. */
     DOCUMENTS,
     /** Settings, battery and apps of devices, and who used an account from where. */
-    DEVICES;
+    DEVICES,
+    /** Payments from bank and card statements. */
+    MONEY;
 
     /** All codes, for help texts. An annotation needs a constant, so a test keeps it complete. */
     public static final String HELP = "places, health, photos, mail, chats, posts, appointments, contacts,"
-            + " calendar (appointments and contacts), web, documents, devices";
+            + " calendar (appointments and contacts), web, documents, devices, money";
 
     private static final Set<KindGroup> CALENDAR_PARTS = Set.of(APPOINTMENTS, CONTACTS);
 
@@ -56,6 +58,7 @@ public enum KindGroup {
             case MESSAGE -> MAIL;
             case CHAT, CALL -> CHATS;
             case POST -> POSTS;
+            case PAYMENT -> MONEY;
             case EVENT, TASK -> APPOINTMENTS;
             case CONTACT -> CONTACTS;
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;
