@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,19 +16,30 @@ import java.util.Optional;
  * @param zone time zone of times that have none
  * @param dateOrder order of day, month and year in numeric dates
  * @param encoding character encoding of text that does not declare one
+ * @param statement the options for bank statements
  */
-public record ReadOptions(Optional<ZoneId> zone, Optional<DateOrder> dateOrder, Optional<Charset> encoding) {
+public record ReadOptions(
+        Optional<ZoneId> zone, Optional<DateOrder> dateOrder, Optional<Charset> encoding, StatementOptions statement) {
     /** The reader decides everything. */
     public static final ReadOptions NONE = new ReadOptions(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** The value of an option that lets the reader decide. */
     private static final String AUTO = "auto";
 
+    /** Options without those for bank statements. */
+    public ReadOptions(Optional<ZoneId> zone, Optional<DateOrder> dateOrder, Optional<Charset> encoding) {
+        this(zone, dateOrder, encoding, StatementOptions.NONE);
+    }
+
     /** The options, for {@link FormatReader#options}. */
     public enum Option {
         ZONE("zone", "--zone"),
         DATE_ORDER("dateOrder", "--date-order"),
-        ENCODING("encoding", "--encoding");
+        ENCODING("encoding", "--encoding"),
+        COLUMNS("columns", "--columns"),
+        CURRENCY("currency", "--currency"),
+        ACCOUNT("account", "--account-name"),
+        DECIMAL_MARK("decimalMark", "--decimal-mark");
 
         private final String key;
         private final String flag;
@@ -68,7 +80,14 @@ public record ReadOptions(Optional<ZoneId> zone, Optional<DateOrder> dateOrder, 
         return new ReadOptions(
                 value(values, Option.ZONE).map(ReadOptions::parseZone),
                 value(values, Option.DATE_ORDER).map(ReadOptions::parseDateOrder),
-                value(values, Option.ENCODING).map(ReadOptions::parseEncoding));
+                value(values, Option.ENCODING).map(ReadOptions::parseEncoding),
+                new StatementOptions(
+                        value(values, Option.COLUMNS)
+                                .map(StatementOptions::parseColumns)
+                                .orElse(List.of()),
+                        value(values, Option.CURRENCY).map(StatementOptions::parseCurrency),
+                        value(values, Option.ACCOUNT).map(StatementOptions::parseAccount),
+                        value(values, Option.DECIMAL_MARK).map(StatementOptions::parseDecimalMark)));
     }
 
     /** The same values in their standard spelling. @throws IllegalArgumentException as {@link #parse} does */
@@ -81,6 +100,15 @@ public record ReadOptions(Optional<ZoneId> zone, Optional<DateOrder> dateOrder, 
         options.dateOrder.ifPresent(
                 order -> normalized.put(Option.DATE_ORDER.key, order.name().toLowerCase(Locale.ROOT)));
         options.encoding.ifPresent(charset -> normalized.put(Option.ENCODING.key, charset.name()));
+        StatementOptions statement = options.statement;
+        if (!statement.columns().isEmpty()) {
+            normalized.put(Option.COLUMNS.key, StatementOptions.format(statement.columns()));
+        }
+        statement.currency().ifPresent(code -> normalized.put(Option.CURRENCY.key, code));
+        statement.account().ifPresent(name -> normalized.put(Option.ACCOUNT.key, name));
+        statement
+                .decimalMark()
+                .ifPresent(mark -> normalized.put(Option.DECIMAL_MARK.key, mark == '.' ? "point" : "comma"));
         return normalized;
     }
 
@@ -118,23 +146,23 @@ public record ReadOptions(Optional<ZoneId> zone, Optional<DateOrder> dateOrder, 
         }
     }
 
-    private static IllegalArgumentException invalid(String what, String text, String choices) {
+    static IllegalArgumentException invalid(String what, String text, String choices) {
         String shown = text.substring(0, Math.min(text.length(), 60)).replaceAll("\\p{Cntrl}", "?");
         return new IllegalArgumentException("Invalid " + what + " \"" + shown + "\". Use " + choices + " or auto.");
     }
 
     /** These options with another time zone. */
     public ReadOptions withZone(ZoneId value) {
-        return new ReadOptions(Optional.of(value), dateOrder, encoding);
+        return new ReadOptions(Optional.of(value), dateOrder, encoding, statement);
     }
 
     /** These options with another date order. */
     public ReadOptions withDateOrder(DateOrder value) {
-        return new ReadOptions(zone, Optional.of(value), encoding);
+        return new ReadOptions(zone, Optional.of(value), encoding, statement);
     }
 
     /** These options with another encoding. */
     public ReadOptions withEncoding(Charset value) {
-        return new ReadOptions(zone, dateOrder, Optional.of(value));
+        return new ReadOptions(zone, dateOrder, Optional.of(value), statement);
     }
 }

@@ -22,7 +22,7 @@ public final class FormatFixtures {
     private FormatFixtures() {}
 
     /** A real file and the counts of an independent reader. */
-    record Fixture(String format, Path file, Map<String, Object> expected) {}
+    record Fixture(String format, Path file, Map<String, Object> expected, Map<String, Object> options) {}
 
     /** The folder, if it is there. */
     public static Optional<Path> folder() {
@@ -33,7 +33,17 @@ public final class FormatFixtures {
 
     /** The fixtures of these formats in the second folder, which has chats, plays and posts. */
     static Stream<DynamicTest> checkSecond(Set<String> formats, Consumer<Fixture> check) throws IOException {
-        Optional<Path> folder = folder().map(first -> first.resolveSibling(first.getFileName() + "2"))
+        return check("2", formats, check);
+    }
+
+    /** The fixtures of these formats in the third folder, which has notes, statements and bookings. */
+    static Stream<DynamicTest> checkThird(Set<String> formats, Consumer<Fixture> check) throws IOException {
+        return check("3", formats, check);
+    }
+
+    private static Stream<DynamicTest> check(String suffix, Set<String> formats, Consumer<Fixture> check)
+            throws IOException {
+        Optional<Path> folder = folder().map(first -> first.resolveSibling(first.getFileName() + suffix))
                 .filter(Files::isDirectory);
         Assumptions.assumeTrue(folder.isPresent(), "no fixtures");
         return in(folder.get()).stream()
@@ -60,7 +70,8 @@ public final class FormatFixtures {
                 fixtures.add(new Fixture(
                         (String) fixture.get("format"),
                         folder.resolve((String) fixture.get("file")),
-                        object(fixture.get("expected"))));
+                        object(fixture.get("expected")),
+                        object(fixture.getOrDefault("options", Map.of()))));
             }
         }
         return fixtures;

@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -26,14 +22,7 @@ final class NotesGolden {
 
     @TestFactory
     Stream<DynamicTest> aSampleGivesWhatIsExpected() throws IOException {
-        Optional<Path> folder = FormatFixtures.folder()
-                .map(first -> first.resolveSibling(first.getFileName() + "3"))
-                .filter(Files::isDirectory);
-        Assumptions.assumeTrue(folder.isPresent(), "no fixtures");
-        return FormatFixtures.in(folder.get()).stream()
-                .filter(fixture -> FORMATS.contains(fixture.format()))
-                .map(fixture ->
-                        DynamicTest.dynamicTest(fixture.file().getFileName().toString(), () -> check(fixture)));
+        return FormatFixtures.checkThird(FORMATS, NotesGolden::check);
     }
 
     private static void check(FormatFixtures.Fixture fixture) {

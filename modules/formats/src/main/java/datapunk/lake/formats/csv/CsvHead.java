@@ -13,7 +13,9 @@ import java.util.stream.Stream;
  */
 public record CsvHead(List<List<String>> rows) {
     private static final CsvHead NONE = new CsvHead(List.of());
-    private static final int ROWS = 10;
+    /** The most rows that it has. */
+    public static final int ROWS = 10;
+
     private static final int LEAST_TESTED = 32;
     private static final int MOST_TESTED = 500;
     private static final String IGNORED = " ._-\u00a0";

@@ -100,6 +100,11 @@ public final class CsvTimestamp {
         return zoned;
     }
 
+    /** The offset of that zone from UTC, in minutes; 0 without one. */
+    public int offsetMinutes() {
+        return scanned ? offsetMinutes : standard.offsetMinutes();
+    }
+
     /** The name of a zone after the last timestamp, which is not applied; empty if there was none, or an offset. */
     public String zoneName() {
         return zoned ? "" : zoneName;

@@ -8,6 +8,7 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
+import datapunk.lake.formats.csv.DateOrder;
 import datapunk.lake.formats.csv.RewindableInput;
 import datapunk.lake.model.Feed;
 import java.io.ByteArrayInputStream;
@@ -56,7 +57,7 @@ public final class CsvTrackReader implements FormatReader {
 
     @Override
     public Set<ReadOptions.Option> options() {
-        return EnumSet.allOf(ReadOptions.Option.class);
+        return EnumSet.of(ReadOptions.Option.ZONE, ReadOptions.Option.DATE_ORDER, ReadOptions.Option.ENCODING);
     }
 
     @Override
@@ -150,9 +151,9 @@ public final class CsvTrackReader implements FormatReader {
     }
 
     private static DateOrder scan(InputStream in, TrackLayout layout, ReadOptions options) {
-        var dates = new DateOrder(layout);
+        DateOrder dates = TrackDates.create(layout);
         try {
-            dates.scan(layout.rows().atNames(CsvTable.of(in, options, null)));
+            TrackDates.scan(dates, layout, layout.rows().atNames(CsvTable.of(in, options, null)));
         } catch (IOException _) {
             // The rows before the damage decide; the second pass reports it.
         }

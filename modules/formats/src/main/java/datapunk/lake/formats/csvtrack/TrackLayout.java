@@ -4,6 +4,7 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.csv.CsvCell;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.csv.CsvTimestamp;
+import datapunk.lake.formats.csv.DateOrder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ record TrackLayout(
 
     /** What the first rows say about the order of dates. */
     DateOrder firstDates() throws IOException {
-        return new DateOrder(this).scan(rows.table());
+        return TrackDates.scan(TrackDates.create(this), this, rows.table());
     }
 
     /**

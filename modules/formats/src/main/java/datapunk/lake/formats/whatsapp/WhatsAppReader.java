@@ -35,7 +35,7 @@ public final class WhatsAppReader implements FormatReader {
 
     @Override
     public Set<ReadOptions.Option> options() {
-        return EnumSet.allOf(ReadOptions.Option.class);
+        return EnumSet.of(ReadOptions.Option.ZONE, ReadOptions.Option.DATE_ORDER, ReadOptions.Option.ENCODING);
     }
 
     @Override

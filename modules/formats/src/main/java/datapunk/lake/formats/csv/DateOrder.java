@@ -1,34 +1,23 @@
-package datapunk.lake.formats.csvtrack;
+package datapunk.lake.formats.csv;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.csv.CsvTable;
-import datapunk.lake.formats.csv.CsvTimestamp;
 import datapunk.lake.formats.csv.CsvTimestamp.Order;
-import datapunk.lake.formats.csv.NumericDate;
 import datapunk.lake.formats.time.DateOrderGuess;
-import datapunk.lake.geo.Gazetteer;
-import datapunk.lake.geo.ZOrder;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which number of a date is the month. It is the order in which the most dates of the table are valid. Of several
- * such orders dotted dates are day-first; otherwise the one wins that keeps the track continuous, and then the custom of the
- * country.
+ * such orders dotted dates are day-first; otherwise the one wins that keeps consecutive rows closest, and then the custom of
+ * the country.
  */
-final class DateOrder {
-    /** Once an order has this many more valid dates than any other, further rows are not looked at. */
-    private static final int DECISIVE_LEAD = 10_000;
-
-    private static final Set<String> MONTH_FIRST_COUNTRIES = Set.of("US", "PR", "GU", "VI", "AS", "PH");
-
-    private final TrackLayout layout;
+public final class DateOrder {
+    private final BooleanSupplier isMonthFirst;
     private final List<Candidate> candidates =
             Stream.of(Order.values()).map(Candidate::new).toList();
     private @Nullable NumericDate first;
@@ -53,29 +42,14 @@ final class DateOrder {
         }
     }
 
-    DateOrder(TrackLayout layout) {
-        this.layout = layout;
+    /** @param isMonthFirst whether the table comes from a country that writes the month first */
+    public DateOrder(BooleanSupplier isMonthFirst) {
+        this.isMonthFirst = isMonthFirst;
     }
 
-    /** Looks at the rows of a table until the order is certain. @return this */
-    DateOrder scan(CsvTable table) throws IOException {
-        TrackColumns columns = layout.columns();
-        List<RowTime> times = (columns.hasSpan() ? Stream.of(Role.START, Role.END) : Stream.of(Role.TIME))
-                .map(role -> new RowTime(layout, role))
-                .toList();
-        for (long rows = 1; table.next(); rows++) {
-            for (RowTime time : times) {
-                time.read(table);
-                add(time.isMissing() ? Optional.empty() : time.parser().numericDate(), time.parser());
-            }
-            if (rows % DECISIVE_LEAD == 0 && nearlyBest(DECISIVE_LEAD).size() == 1) {
-                break;
-            }
-        }
-        return this;
-    }
-
-    private void add(Optional<NumericDate> date, CsvTimestamp parser) {
+    /** Counts the date that a parser has just read. The parser's result is undefined afterwards. */
+    public void add(CsvTimestamp parser) {
+        Optional<NumericDate> date = parser.numericDate();
         if (date.isEmpty()) {
             return;
         }
@@ -89,6 +63,11 @@ final class DateOrder {
         }
     }
 
+    /** Whether one order has at least so many more valid dates than any other. */
+    public boolean hasLead(long margin) {
+        return nearlyBest(margin).size() == 1;
+    }
+
     /** The orders that have fewer valid dates than the best one by less than this. */
     private List<Candidate> nearlyBest(long margin) {
         long most = candidates.stream().mapToLong(c -> c.valid).max().orElse(0);
@@ -96,12 +75,12 @@ final class DateOrder {
     }
 
     /** Whether any date so far depends on the order. */
-    boolean matters() {
+    public boolean matters() {
         return first != null;
     }
 
     /** The order of the rows so far. */
-    Order best() {
+    public Order best() {
         NumericDate date = first;
         if (date == null) {
             return Order.DAY_MONTH_YEAR;
@@ -126,19 +105,13 @@ final class DateOrder {
         if (date.separator() == 0) {
             return List.of(Order.YEAR_MONTH_DAY, Order.DAY_MONTH_YEAR, Order.MONTH_DAY_YEAR);
         }
-        long cell = ZOrder.parent(
-                ZOrder.code(
-                        ZOrder.x(layout.origin().lon()),
-                        ZOrder.y(layout.origin().lat())),
-                Gazetteer.LEVEL);
-        return date.twelveHourClock()
-                        || MONTH_FIRST_COUNTRIES.contains(Gazetteer.load().countryOfCell(cell))
+        return date.twelveHourClock() || isMonthFirst.getAsBoolean()
                 ? List.of(Order.MONTH_DAY_YEAR, Order.DAY_MONTH_YEAR, Order.YEAR_MONTH_DAY)
                 : List.of(Order.DAY_MONTH_YEAR, Order.MONTH_DAY_YEAR, Order.YEAR_MONTH_DAY);
     }
 
     /** The order that the user asked for, if the dates can have it. */
-    Optional<Order> chosen(ReadOptions options) {
+    public Optional<Order> chosen(ReadOptions options) {
         return options.dateOrder()
                 .map(order -> switch (order) {
                     case DMY -> Order.DAY_MONTH_YEAR;
@@ -149,7 +122,7 @@ final class DateOrder {
     }
 
     /** The order to read the table in. Tells the sink if that is a guess, or not what the user asked for. */
-    Order decide(ReadOptions options, Sink sink) {
+    public Order decide(ReadOptions options, Sink sink) {
         Optional<Order> chosen = chosen(options);
         if (options.dateOrder().isPresent() && (chosen.isEmpty() || !matters())) {
             sink.assumed(

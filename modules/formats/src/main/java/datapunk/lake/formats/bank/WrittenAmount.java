@@ -1,0 +1,105 @@
+package datapunk.lake.formats.bank;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An amount as a statement writes it, before its decimal mark is known: {@code -1.234,56 €}, {@code (12.50)} or {@code
+ * £1,100.00 CR}.
+ *
+ * @param digits with their points and commas, but without spaces and apostrophes
+ * @param currency a code or symbol, or empty
+ */
+record WrittenAmount(String digits, Sign sign, String currency) {
+    private static final int MAX_LENGTH = 60;
+    private static final int GROUP = 3;
+    private static final Pattern PARTS =
+            Pattern.compile("(\\D*?)((?:\\d|(?<!\\p{L})[.,](?=\\d))(?:[\\d.,]|[ '’](?=\\d{3}))*+)(\\D*)");
+    private static final Pattern WORD = Pattern.compile("[-+()]|[^-+() .]+");
+    private static final Pattern WITH_POINT = Pattern.compile("(\\d*|\\d{1,3}(,\\d{2,3})*,\\d{3})(\\.\\d*)?");
+    private static final Pattern WITH_COMMA = Pattern.compile("(\\d*|\\d{1,3}(\\.\\d{3})+)(,\\d*)?");
+    private static final Set<String> DEBITS =
+            Set.of("dr", "db", "d", "s", "debit", "dbit", "soll", "af", "belastung", "out");
+    private static final Set<String> CREDITS =
+            Set.of("cr", "c", "h", "credit", "crdt", "haben", "bij", "gutschrift", "in");
+
+    /** The words for debit and credit are kept apart from the signs, because they mean the same in any column. */
+    enum Sign {
+        NONE,
+        PLUS,
+        MINUS,
+        DEBIT,
+        CREDIT;
+
+        static Sign of(String word) {
+            String lower = word.toLowerCase(Locale.ROOT);
+            return switch (lower) {
+                case "-", "(", ")" -> MINUS;
+                case "+" -> PLUS;
+                default -> DEBITS.contains(lower) ? DEBIT : CREDITS.contains(lower) ? CREDIT : NONE;
+            };
+        }
+
+        boolean isNegative() {
+            return this == MINUS || this == DEBIT;
+        }
+    }
+
+    static Optional<WrittenAmount> parse(String text) {
+        if (text.isEmpty() || text.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        String plain = text.replace('\u00a0', ' ')
+                .replace('\u202f', ' ')
+                .replace('−', '-')
+                .replace('–', '-');
+        Matcher parts = PARTS.matcher(plain);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        Sign sign = Sign.NONE;
+        String currency = "";
+        // An apostrophe in front keeps a spreadsheet from taking the minus for a formula.
+        for (Matcher word = WORD.matcher(parts.group(1).replace("'", "") + " " + parts.group(3)); word.find(); ) {
+            if (Sign.of(word.group()) != Sign.NONE) {
+                sign = Sign.of(word.group());
+            } else if (currency.isEmpty() && Currencies.isCurrency(word.group())) {
+                currency = word.group();
+            } else {
+                return Optional.empty();
+            }
+        }
+        String digits = parts.group(2).replace(" ", "").replace("'", "").replace("’", "");
+        return Optional.of(new WrittenAmount(digits, sign, currency))
+                .filter(amount -> amount.fits('.') || amount.fits(','));
+    }
+
+    /** Whether it can have this decimal mark. {@code 1,234} can have either, and {@code 0,234} only the comma. */
+    boolean fits(char mark) {
+        boolean isGrouped = digits.indexOf(mark == '.' ? ',' : '.') >= 0;
+        return (mark == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches()
+                && !(isGrouped && digits.startsWith("0") && digits.indexOf(mark) < 0);
+    }
+
+    /** Returns the only mark that it has, if that may separate decimals as well as thousands. */
+    Optional<Character> findAmbiguousMark() {
+        int at = digits.length() - GROUP - 1;
+        return at > 0 && !Character.isDigit(digits.charAt(at)) && fits('.') && fits(',')
+                ? Optional.of(digits.charAt(at))
+                : Optional.empty();
+    }
+
+    /** Returns its value with its sign, unless it does not fit the decimal mark. */
+    Optional<BigDecimal> read(char mark) {
+        if (!fits(mark)) {
+            return Optional.empty();
+        }
+        var value = new BigDecimal(
+                mark == '.' ? digits.replace(",", "") : digits.replace(".", "").replace(',', '.'));
+        return Optional.of(sign.isNegative() ? value.negate() : value);
+    }
+}
