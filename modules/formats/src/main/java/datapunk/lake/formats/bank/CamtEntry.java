@@ -1,0 +1,94 @@
+package datapunk.lake.formats.bank;
+
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.bank.Payment.PaymentTime;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One {@code Ntry} of a CAMT file. It is one payment, even if it is a batch of several transactions. */
+final class CamtEntry {
+    private static final Pattern ACCOUNT_PATH = Pattern.compile("Acct/Id/|PAN$");
+
+    final long position;
+    final CamtFields fields = new CamtFields();
+    private final StringBuilder batch = new StringBuilder();
+    private CamtFields first = new CamtFields();
+    private int transactions;
+
+    CamtEntry(long position) {
+        this.position = position;
+    }
+
+    void addTransaction(CamtFields transaction) {
+        if (transactions++ == 0) {
+            first = transaction;
+        }
+        if (batch.length() <= StatementText.MAX_LENGTH) {
+            batch.append(batch.isEmpty() ? "" : "; ")
+                    .append(String.join(
+                            " ",
+                            findCounterparty(transaction),
+                            transaction.get("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt"),
+                            findPurpose(transaction)));
+        }
+    }
+
+    boolean isTooLong() {
+        return fields.isTooLong() || first.isTooLong();
+    }
+
+    /** Entries that are only announced or for information count as pending too. */
+    boolean isPending() {
+        return Set.of("PDNG", "INFO", "FUTR").contains(fields.get("Sts", "Sts/Cd"));
+    }
+
+    /** Adds everything but the day, amount and account to its payment. */
+    void describe(Payment payment, Sink sink) {
+        String note = fields.get("AddtlNtryInf");
+        payment.isPending = isPending();
+        payment.type = String.join(" ", fields.get("BkTxCd/Domn/Fmly/Cd"), fields.get("BkTxCd/Domn/Fmly/SubFmlyCd"));
+        if (PaymentMethod.ofType(payment.type) == PaymentMethod.OTHER
+                && !findPurpose(first).isEmpty()) {
+            payment.type = note;
+        }
+        fields.getAll().forEach((path, text) -> keep(payment, path, text));
+        if (transactions > 1) {
+            boolean isCut = batch.length() > StatementText.MAX_LENGTH;
+            payment.counterparty = note;
+            payment.purpose = isCut ? batch + " …" : batch.toString();
+            if (isCut) {
+                sink.assumed("The text of a batch lists only its first transactions. Its amount is complete.");
+            }
+            return;
+        }
+        String counterparty = findCounterparty(first);
+        String purpose = findPurpose(first);
+        payment.counterparty = counterparty.isEmpty() ? note : counterparty;
+        payment.purpose = purpose.isEmpty() ? note : purpose;
+        payment.paid = PaymentTime.parse(first.get("RltdDts/TxDtTm", "CardTx/Tx/Indv/TxDtTm"));
+        CamtFields converted = first.get("AmtDtls/InstdAmt/Amt").isEmpty() ? fields : first;
+        payment.originalAmount = converted.readNumber("AmtDtls/InstdAmt/Amt");
+        payment.originalCurrency =
+                Currencies.find(converted.get("AmtDtls/InstdAmt/Amt/Ccy")).orElse("");
+        first.getAll().forEach((path, text) -> keep(payment, "TxDtls/" + path, text));
+    }
+
+    private static void keep(Payment payment, String path, String text) {
+        if (!path.equals("Amt") && !path.equals("Amt/Ccy") && !path.endsWith("/Ustrd")) {
+            payment.keep(path, ACCOUNT_PATH.matcher(path).find() ? AccountNumbers.maskField(text) : text);
+        }
+    }
+
+    private String findCounterparty(CamtFields transaction) {
+        String side = fields.get("CdtDbtInd").equals("DBIT") ? "Cdtr" : "Dbtr";
+        return transaction.get(
+                Stream.of(side + "/Nm", side + "/Pty/Nm", "Ultmt" + side + "/Nm", "Ultmt" + side + "/Pty/Nm")
+                        .map(path -> "RltdPties/" + path)
+                        .toArray(String[]::new));
+    }
+
+    private static String findPurpose(CamtFields transaction) {
+        return transaction.get("RmtInf/Ustrd", "RmtInf/Strd/AddtlRmtInf", "AddtlTxInf", "RmtInf/Strd/CdtrRefInf/Ref");
+    }
+}
