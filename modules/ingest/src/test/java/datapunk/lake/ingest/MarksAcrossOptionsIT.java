@@ -54,7 +54,7 @@ class MarksAcrossOptionsIT {
             options("Europe/Athens", "dmy", "windows-1252"), options("Asia/Dhaka", "mdy", "utf-8"));
 
     /**
-     * Their only option is the encoding, and their keys are the source's own IDs or times. The last three are read by the
+     * Their only option is the encoding, and their keys are the source's own IDs or times. The last four are read by the
      * same classes as photos and CSV files.
      */
     private static final Set<String> NOT_COVERED = Set.of(
@@ -66,7 +66,8 @@ class MarksAcrossOptionsIT {
             "strava-export",
             "sound",
             "video",
-            "xlsx");
+            "xlsx",
+            "bank-xlsx");
 
     private record Sample(String name, FormatReader reader, String latin1) {
         byte[] bytes() {
@@ -88,7 +89,7 @@ class MarksAcrossOptionsIT {
 
         private Map<String, String> supported(Map<String, String> options) {
             return reader.options().stream()
-                    .collect(Collectors.toMap(ReadOptions.Option::key, one -> options.get(one.key())));
+                    .collect(Collectors.toMap(ReadOptions.Option::key, one -> options.getOrDefault(one.key(), "auto")));
         }
 
         boolean dependsOnOptions() {
@@ -119,7 +120,7 @@ class MarksAcrossOptionsIT {
     }
 
     private static Map<String, String> options(String zone, String order, String encoding) {
-        return Map.of("zone", zone, "dateOrder", order, "encoding", encoding);
+        return Map.of("zone", zone, "dateOrder", order, "encoding", encoding, "account", zone);
     }
 
     /** The samples whose IDs depend on an option, if necessary after their zones and their encoding were taken away. */
@@ -133,6 +134,8 @@ class MarksAcrossOptionsIT {
                 if (!reader.options().isEmpty()) {
                     String text = Files.readString(file, StandardCharsets.ISO_8859_1)
                             .replace("15.06.2024", "05.06.2024")
+                            .replaceAll("28(?=\\.04\\.2024|'2024)|(?<=\"04/)21", "08")
+                            .replaceAll("^Konto;.*|^!Account[^!]*", "")
                             .replaceAll("L..ngengrad", "Longitude")
                             .replaceAll("Lighthouse,At sunset,[^,]*", "Café,,https://www.google.com/maps/place/Cafe");
                     String zoneless = text.replaceAll(

@@ -19,6 +19,7 @@ public record VersionMarks(Connection connection, int shard) {
             ObservationKind.TASK,
             ObservationKind.NOTE,
             ObservationKind.POST,
+            ObservationKind.PAYMENT,
             ObservationKind.CHAT);
 
     /** Marks those items of a reading that are versions of a marked one. Call it before they are stored. */

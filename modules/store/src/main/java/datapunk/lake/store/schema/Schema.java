@@ -112,7 +112,8 @@ public final class Schema {
             "V097_language_model",
             "V098_contained_files",
             "V099_icloud_photos",
-            "V100_checklist");
+            "V100_checklist",
+            "V101_payment_versions");
 
     private Schema() {}
 
