@@ -8,6 +8,7 @@ import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.Writes;
 import datapunk.lake.search.index.DiskReserve;
 import datapunk.lake.search.models.ModelChoice;
+import datapunk.lake.search.payment.PaymentQueries;
 import datapunk.lake.search.photo.PhotoEmbedder;
 import datapunk.lake.search.photo.PhotoLibraries;
 import datapunk.lake.search.vector.ActiveModel;
@@ -41,6 +42,7 @@ public final class SearchModule implements LakeModule {
     private final EmbeddingVerticle embeddings;
     private final SearchVerticle search;
     private final AnswerVerticle answers;
+    private final PaymentVerticle payments;
     private final MaintenanceVerticle maintenance;
     private final Deque<String> deployments = new ArrayDeque<>();
 
@@ -65,6 +67,7 @@ public final class SearchModule implements LakeModule {
         models = new ModelVerticle(bus, accounts, choice, config.hub(), embeddings::request);
         search = new SearchVerticle(bus, accounts, choice, index::request, embeddings::request);
         answers = new AnswerVerticle(bus, accounts);
+        payments = new PaymentVerticle(bus, new PaymentQueries(pool));
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }
 
@@ -77,7 +80,7 @@ public final class SearchModule implements LakeModule {
     public Future<?> start() {
         Future<?> started = Future.succeededFuture();
         // Stopped in reverse, so that the last update of the index runs alone.
-        for (Deployable verticle : List.of(models, index, embeddings, search, answers, maintenance)) {
+        for (Deployable verticle : List.of(models, index, embeddings, search, answers, payments, maintenance)) {
             started = started.compose(_ -> vertx.deployVerticle(verticle).onSuccess(deployments::push));
         }
         return started;

@@ -74,6 +74,7 @@ import datapunk.lake.web.search.AnswerRoutes;
 import datapunk.lake.web.search.BrowseRoutes;
 import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.ModelRoutes;
+import datapunk.lake.web.search.PaymentRoutes;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.shards.KnownShards;
@@ -268,6 +269,7 @@ final class WebRoutes {
                 "/api/search/status",
                 SearchRoutes.IMMICH,
                 SearchRoutes.QUOTES,
+                PaymentRoutes.PATH,
                 AnswerRoutes.PATH,
                 AnswerRoutes.SUGGESTIONS)) {
             router.get(path).handler(SignInHandler::admitKeys);
@@ -307,6 +309,7 @@ final class WebRoutes {
         new ModelRoutes(bus, WebConfig.OWNER).add(router);
         new AnswerRoutes(bus).add(router);
         new BrowseRoutes(bus).add(router);
+        new PaymentRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);
         new AskRoute(bus, ask).add(router);
         new LlmRoutes(bus, ask).add(router);

@@ -1624,6 +1624,29 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/TopicRecords'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/payments:
+    get:
+      tags: [search]
+      operationId: listPayments
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: List payments, the latest booking day first, with monthly totals for each currency.
+      description: A key needs `money`. Amounts are exact decimals in strings, and are never converted.
+      parameters:
+        - {name: q, in: query, description: 'Each word must be part of the counterparty or purpose, or be the amount. `12` finds 12.00 to 12.99, and `12,50` finds 12.50.', schema: {type: string, maxLength: 200}}
+        - {name: from, in: query, description: The first booking day., schema: {type: string, format: date}}
+        - {name: to, in: query, description: The day after the last booking day., schema: {type: string, format: date}}
+        - {name: account, in: query, description: One of `totals.accounts`., schema: {type: string}}
+        - {name: currency, in: query, description: An ISO 4217 code., schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentList'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/mail/threads:
     get:
       tags: [mail]
@@ -7682,6 +7705,7 @@ components:
         - chat
         - call
         - post
+        - payment
     Feature:
       type: object
       required: [type, geometry, properties]
@@ -7768,6 +7792,7 @@ components:
         session: {type: string, description: 'In a list, the ID of the first listed play of its listening session.'}
         at: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: 'Longitude and latitude, WGS 84.'}
         inferredAt: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Where the user was when a photo without a position was taken.}
+        payment: {$ref: '#/components/schemas/PaymentAmount'}
         file: {$ref: '#/components/schemas/PhotoFile'}
         distanceMeters: {type: number}
         movingSeconds: {type: number}
@@ -9654,6 +9679,7 @@ components:
         country: {type: string, description: ISO 3166-1 alpha-2.}
         document: {$ref: '#/components/schemas/FoundDocument'}
         place_id: {type: string, description: 'The ID in `/api/places` of a derived place, or of the place of a note.'}
+        payment: {$ref: '#/components/schemas/PaymentAmount'}
     Quote:
       type: object
       description: A passage that fits a question. It need not answer it.
@@ -10398,6 +10424,64 @@ components:
         text: {type: string}
         people: {type: array, items: {type: string}}
         links: {type: array, items: {type: string}}
+        payment: {$ref: '#/components/schemas/PaymentAmount'}
+    PaymentAmount:
+      type: object
+      description: What was paid or received. Only payments have it.
+      required: [amount, currency, status]
+      properties:
+        amount: {type: string, description: 'An exact decimal such as `-12.50`, negative if the money left the account.'}
+        currency: {type: string, description: 'An ISO 4217 code, or `XXX` if the statement names none.'}
+        status: {type: string, enum: [booked, pending]}
+    Payment:
+      type: object
+      required: [id, source, bookedOn, counterparty, purpose, amount, currency, status, account, method]
+      properties:
+        id: {type: string, description: The ID in `/api/entries`.}
+        source: {type: string}
+        bookedOn: {type: string, format: date, description: The booking day as the statement has it.}
+        counterparty: {type: string}
+        purpose: {type: string}
+        amount: {type: string, description: 'An exact decimal such as `-12.50`, negative if the money left the account.'}
+        currency: {type: string, description: 'An ISO 4217 code, or `XXX` if the statement names none.'}
+        status: {type: string, enum: [booked, pending]}
+        account: {type: string, description: 'A masked number such as `•••6890`, or a name.'}
+        method: {type: string, description: '`card`, `cash`, `transfer`, `debit`, `fee` or `other`.'}
+        originalAmount: {type: string, description: Present if the payment was made in another currency.}
+        originalCurrency: {type: string}
+    PaymentSum:
+      type: object
+      description: The booked payments in one currency. Pending ones are never added up.
+      required: [currency, moneyIn, moneyOut, net, count, pending]
+      properties:
+        currency: {type: string}
+        moneyIn: {type: string, description: Zero or positive.}
+        moneyOut: {type: string, description: Zero or negative.}
+        net: {type: string, description: The sum of both.}
+        count: {type: integer, description: The number of booked payments.}
+        pending: {type: integer, description: The number of pending payments.}
+    PaymentList:
+      type: object
+      required: [payments, next]
+      properties:
+        payments: {type: array, items: {$ref: '#/components/schemas/Payment'}}
+        next: {type: [string, 'null'], description: The `after` of the next page.}
+        totals:
+          type: object
+          description: The sums of all payments that pass the filters. Only the first page has them.
+          required: [currencies, months, accounts]
+          properties:
+            currencies: {type: array, description: The most used currency is first., items: {$ref: '#/components/schemas/PaymentSum'}}
+            months:
+              type: array
+              description: By booking day. The latest month is first.
+              items:
+                type: object
+                required: [month, currencies]
+                properties:
+                  month: {type: string, description: 'Such as `2024-04`.'}
+                  currencies: {type: array, items: {$ref: '#/components/schemas/PaymentSum'}}
+            accounts: {type: array, description: 'All accounts, whatever the filters.', items: {type: string}}
     SearchModels:
       type: object
       required: [active, fixed, enabled, suggested, models]

@@ -40,6 +40,7 @@ class KeyVerticleTest {
             "POST /api/search/quotes",
             "GET /api/search/record",
             "GET /api/answers",
+            "GET /api/payments",
             "GET /api/answers/suggestions",
             "GET /api/search/status",
             "GET /api/people/{id}/aliases",

@@ -23,6 +23,7 @@ import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.ModelsApi;
+import datapunk.lake.bus.search.PaymentApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.QuotesApi;
 import datapunk.lake.bus.search.SearchApi;
@@ -88,6 +89,7 @@ class PinnedResponsesTest {
             LlmApi.class,
             MediaApi.class,
             MonitorApi.class,
+            PaymentApi.class,
             PeopleApi.class,
             PlaceNameApi.class,
             PurgeApi.class,

@@ -50,6 +50,7 @@ class SearchVerticleTest {
                     Optional.empty(),
                     "Maren",
                     new SearchHit.Where("Tokyo", "JP", ""),
+                    Optional.empty(),
                     SearchHit.Match.BOTH,
                     false)),
             Optional.empty(),

@@ -121,6 +121,10 @@ final class Life {
              startDate='2019-04-02 18:00:00 +0000' endDate='2019-04-02 18:30:00 +0000'/>
             </HealthData>
             """;
+    private static final String STATEMENT = """
+            Type,Product,Started Date,Completed Date,Description,Amount,Fee,Currency,State,Balance
+            CARD_PAYMENT,Current,2019-04-02 12:31:00,2019-04-03 09:02:41,Bakery of {word},-{steps}.50,0.00,EUR,COMPLETED,1.00
+            """;
     private static final String VISIT = """
             {'timelineObjects':[{'placeVisit':{'location':{'latitudeE7':{latE7},'longitudeE7':{lonE7},'placeId':'p',
              'name':'House of {word}'},
@@ -153,6 +157,7 @@ final class Life {
                 "ViewingActivity.csv",
                 "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.addWebActivity();
+        life.add("account-statement.csv", STATEMENT);
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         if (member.get("lastTopic").equals("tasks")) {
             life.add("tasks.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:3\nSUMMARY:Sweep\nEND:VTODO\nEND:VCALENDAR\n");

@@ -39,6 +39,8 @@ final class ReadCases {
             GET /api/topics/{topic=music} | {word}
             GET /api/topics/{topic=music}/records | {word}
             GET /api/listening?place={town} | {word}
+            GET /api/payments | Bakery of {word}
+            GET /api/payments?q=bakery&currency=EUR | 'moneyOut':'-{steps}.50'
             GET /api/search?q=ramen | {word}
             GET /api/search?person=holm | {word}
             GET /api/search/quotes?q=whose+soup+is+ready | {word}

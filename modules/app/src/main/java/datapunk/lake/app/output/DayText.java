@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.PaymentAmount;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.text.DecimalFormat;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,6 +81,11 @@ public final class DayText {
         String title = entry.getString(entry.getString("kind").equals("post") ? "text" : "title", "");
         if (entry.containsKey("cancelled")) {
             return "Cancelled: " + title;
+        }
+        Optional<PaymentAmount> payment =
+                PaymentAmount.read(entry.getJsonObject("payment", new JsonObject())::getValue);
+        if (payment.isPresent()) {
+            return payment.get().format() + "  " + (title.isEmpty() ? entry.getString("text", "") : title);
         }
         return entry.containsKey("profile") ? entry.getString("profile") + ": " + title : title;
     }

@@ -98,6 +98,7 @@ public final class DeletionText {
                             case "mail" -> "email";
                             case "chats" -> "chat record";
                             case "posts" -> "post";
+                            case "money" -> "payment";
                             case "documents" -> "document";
                             case "appointments" -> "appointment";
                             case "contacts" -> "contact";

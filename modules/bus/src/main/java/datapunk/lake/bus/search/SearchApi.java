@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Owner;
@@ -45,6 +46,7 @@ public final class SearchApi {
             Optional<Instant> time,
             Texts texts,
             List<FeedItem.FileText> files,
+            Optional<PaymentAmount> payment,
             boolean isCancelled)
             implements BusMessage {}
 

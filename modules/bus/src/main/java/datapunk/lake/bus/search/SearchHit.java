@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.media.DocumentId;
+import datapunk.lake.bus.store.PaymentAmount;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -28,6 +29,7 @@ public record SearchHit(
         @JsonField(omitEmpty = true) Optional<Document> document,
         @JsonField(omitEmpty = true) String person,
         @JsonField(inline = true) Where where,
+        @JsonField(omitEmpty = true) Optional<PaymentAmount> payment,
         Match match,
         @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled) {
 

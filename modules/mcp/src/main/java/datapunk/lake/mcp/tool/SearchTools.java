@@ -35,7 +35,7 @@ public final class SearchTools {
             "search",
             "Search",
             """
-            Search the user's emails, notes, documents, appointments, contacts, photos, web history, places and trips \
+            Search the user's emails, notes, documents, appointments, contacts, photos, payments, web history, places and trips \
             by words and by meaning. If the lake has the photo model, photos are also found by what they show, best with \
             kinds=photos; add mode=meaning for less certain ones. Returns excerpts, and counts of all matches by kind and year. Give a query, \
             filters or both. If the result has next_cursor, there are more. Use get_record for a whole text. If the query \
@@ -199,6 +199,7 @@ public final class SearchTools {
         if (found.isCancelled()) {
             result.put("cancelled", true);
         }
+        found.payment().ifPresent(amount -> result.mergeIn(RecordJson.write(amount)));
         Results.putList(result, "people", found.texts().people(), Results::clip);
         Results.putList(result, "links", found.texts().links(), Results::clip);
 
@@ -236,6 +237,7 @@ public final class SearchTools {
         if (hit.isCancelled()) {
             result.put("cancelled", true);
         }
+        hit.payment().ifPresent(amount -> result.mergeIn(RecordJson.write(amount)));
         Results.putText(result, "snippet", hit.snippet().value());
         hit.document().ifPresent(document -> putDocument(result, document));
         Results.putText(result, "person", hit.person());

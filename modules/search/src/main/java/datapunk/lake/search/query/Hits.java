@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.BrowseApi.TopicRecord;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.bus.search.SearchHit.Where;
+import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.WallClock;
@@ -122,6 +123,7 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 passage.document(),
                 texts.people().isEmpty() ? "" : texts.people().getFirst(),
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
+                PaymentAmount.read(item.tags().envelope()::get),
                 match,
                 item.tags().isCancelled());
     }

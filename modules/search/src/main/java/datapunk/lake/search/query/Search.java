@@ -137,6 +137,7 @@ public final class Search {
                 hit.time(),
                 found.record().texts(),
                 found.record().files(),
+                hit.payment(),
                 hit.isCancelled());
     }
 

@@ -50,6 +50,9 @@ select i.n::int, i.stream, i.day, i.start, i.id,
                  concat('trackms:', substring(i.attributes ->> 'trackMs' from '^[0-9]{1,12}$')),
                  concat('profile:', left(i.attributes ->> 'profile', 300)),
                  'background:' || is_background(s.feed, i.attributes, null)]
+            when %2$s and s.kind = 'payment' then
+           array(select key || ':' || (i.attributes ->> key)
+                 from unnest('{amount,currency,status}'::text[]) key where i.attributes ->> key is not null)
             when %2$s and is_about_places(s.kind, s.feed, i.attributes, i.body) then array['places:true']
             when %2$s and s.kind = 'document' and may_reveal_places(i.attributes, i.body) then array['positions:true']
             when %2$s and s.kind = 'web_visit' then array['background:' || is_background(s.feed, i.attributes, null)]

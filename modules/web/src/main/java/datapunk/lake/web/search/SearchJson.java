@@ -37,7 +37,7 @@ final class SearchJson {
     }
 
     static JsonObject record(SearchApi.FoundRecord record) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", record.id())
                 .put("kind", record.kind())
                 .put("source", record.source())
@@ -46,6 +46,8 @@ final class SearchJson {
                 .put("text", record.texts().body())
                 .put("people", new JsonArray(record.texts().people()))
                 .put("links", new JsonArray(record.texts().links()));
+        record.payment().ifPresent(amount -> json.put("payment", RecordJson.write(amount)));
+        return json;
     }
 
     /** The status without its counts, which include data that the key may not read. */

@@ -82,8 +82,8 @@ public record FeedItem(
      * The labels of an email or a note, whether it has an attachment, and whether an appointment was cancelled.
      *
      * @param envelope the attributes that say who sent a message and how, or what was played, by their names in lower
-     *     case; the length of a call or play as {@code millis}; the {@code date} of a document; and the
-     *     {@code picture} of a photo
+     *     case; the length of a call or play as {@code millis}; the {@code date} of a document; the
+     *     {@code picture} of a photo; and the {@code amount}, {@code currency} and {@code status} of a payment
      */
     public record Tags(List<String> labels, boolean hasAttachment, boolean isCancelled, Map<String, String> envelope) {
         /** No labels and no attachment. */

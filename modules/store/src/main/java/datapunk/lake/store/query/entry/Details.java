@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param isPositionDeleted whether the user has deleted its position
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
- * @param isDateOnly whether a photo, play or post has a date but no time of day
+ * @param isDateOnly whether a photo, play, post or payment has a date but no time of day
  * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message or of a row from iCloud
  * @param isCancelled whether an appointment or task was cancelled
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
@@ -54,7 +55,8 @@ record Details(
         List<Long> alternatives,
         Optional<MediaFile> file,
         Optional<ChatPosition> chat,
-        Optional<PlayDetails> play) {
+        Optional<PlayDetails> play,
+        Optional<PaymentAmount> payment) {
 
     /** A conversation, and the order of a message among those with the same time. */
     record ChatPosition(UUID conversation, int position, String service) {}
@@ -77,7 +79,8 @@ record Details(
     static Details of(Row row, ObservationKind kind, ItemId id) {
         String json = row.getString(ItemScan.ATTRIBUTES);
         boolean isRecorded = kind == ObservationKind.WORKOUT || kind == ObservationKind.MEDIA;
-        boolean mayBeAllDay = kind == ObservationKind.WATCH || kind == ObservationKind.POST;
+        boolean mayBeAllDay =
+                kind == ObservationKind.WATCH || kind == ObservationKind.POST || kind == ObservationKind.PAYMENT;
         boolean isNeeded = json != null
                 && (isRecorded
                         || kind.isInConversation()
@@ -112,7 +115,8 @@ record Details(
                                 parent,
                                 attributes.getValue("position") instanceof Number n ? n.intValue() : 0,
                                 attributes.getValue("service") instanceof String name ? name : "")),
-                play);
+                play,
+                kind == ObservationKind.PAYMENT ? PaymentAmount.read(attributes::getValue) : Optional.empty());
     }
 
     /** The same with the first text and the first position that any of these have. */
@@ -161,7 +165,8 @@ record Details(
                 alternatives,
                 file,
                 chat,
-                play);
+                play,
+                payment);
     }
 
     private Details with(String otherText, String otherPoint, boolean isDeleted) {
@@ -180,7 +185,8 @@ record Details(
                 alternatives,
                 file,
                 chat,
-                play);
+                play,
+                payment);
     }
 
     private static String first(List<Details> sources, Function<Details, String> field) {

@@ -2,8 +2,10 @@ package datapunk.lake.store.query.entry;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
@@ -117,6 +119,7 @@ public final class EntriesAnswer {
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
         writePlay(out, thing);
+        writePayment(out, best);
         Details.ChatPosition chat = best.details().chat().orElse(null);
         if (chat != null) {
             text(out, "conversation", chat.conversation().toString());
@@ -164,6 +167,14 @@ public final class EntriesAnswer {
                     out,
                     "artist",
                     first(thing, told -> told.play().map(Play::artist).orElse("")));
+        }
+    }
+
+    private static void writePayment(JsonGenerator out, Told told) throws IOException {
+        Optional<PaymentAmount> payment = told.details().payment();
+        if (payment.isPresent()) {
+            out.writeFieldName("payment");
+            out.writeRawValue(RecordJson.write(payment.get()).encode());
         }
     }
 
