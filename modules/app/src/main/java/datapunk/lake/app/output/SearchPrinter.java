@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.embedding.PhotoModel;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
@@ -110,6 +111,7 @@ public final class SearchPrinter {
                 result.getString("date", ""),
                 kind(result.getString("kind")),
                 result.containsKey("cancelled") ? "cancelled" : "",
+                formatAmount(result),
                 result.getString("person", ""),
                 join(", ", result.getString("town", ""), result.getString("country", ""))));
         highlighted(result.getString("title"), result.getJsonArray("title_highlights", new JsonArray()));
@@ -122,6 +124,12 @@ public final class SearchPrinter {
         highlighted(result.getString(excerptField), result.getJsonArray("highlights"));
         out.say(INDENT + "ID " + result.getString("id"));
         out.say("");
+    }
+
+    private static String formatAmount(JsonObject result) {
+        return PaymentAmount.read(result.getJsonObject("payment", new JsonObject())::getValue)
+                .map(PaymentAmount::format)
+                .orElse("");
     }
 
     private static String summary(JsonObject page, int shown) {
@@ -154,6 +162,7 @@ public final class SearchPrinter {
                 " · ",
                 time == null ? "" : TIME.format(time.atZone(zone)),
                 kind(record.getString("kind")),
+                formatAmount(record),
                 record.getString("source")));
         if (!record.getString("title").isEmpty()) {
             out.say("Title: " + record.getString("title"));

@@ -81,8 +81,19 @@ public final class FilterParser {
             Set.of("photos", "pictures", "fotos", "bilder", "emails", "e-mails", "mails", "appointments", "termine");
 
     /** Filters only if the user has such records and no other text follows, as in "films 2022" but not "music school". */
-    private static final Map<String, String> MEDIA =
-            kinds(Map.of("films", "films movies filme serien", "listening", "music musik", "post", "tweets beitrage"));
+    private static final Map<String, String> MEDIA = kinds(Map.of(
+            "films",
+            "films movies filme serien",
+            "listening",
+            "music musik",
+            "post",
+            "tweets beitrage",
+            "payment",
+            "payments zahlungen umsatze"));
+
+    /** More words that name a kind after {@code kind:}. */
+    private static final Map<String, String> OPERANDS =
+            kinds(Map.of("payment", "payments zahlung zahlungen umsatze", "money", "geld"));
 
     /** What a question about visits is answered with. */
     private static final String VISITED = "place,trip";
@@ -292,7 +303,7 @@ public final class FilterParser {
     /** In an operator, "messages" keeps its released meaning, which excludes chats. */
     private static String kindNamed(String word) {
         String kind = PLURALS.getOrDefault(word, SINGULARS.getOrDefault(word, ""));
-        return kind.isEmpty() ? word : kind.equals(MESSAGES) ? "message" : kind;
+        return kind.isEmpty() ? OPERANDS.getOrDefault(word, word) : kind.equals(MESSAGES) ? "message" : kind;
     }
 
     /** Whether only other filters or a topic follow a word. */

@@ -87,6 +87,10 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
         if (!details.isWallClock() || !hasTime()) {
             return this;
         }
+        if (wholeDay && entry.kind() == ObservationKind.PAYMENT) {
+            // A booking day is that date for every viewer, wherever the user was.
+            return convertedFrom(whereabouts.viewer());
+        }
         return convertedFrom(details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start())));
     }
 
