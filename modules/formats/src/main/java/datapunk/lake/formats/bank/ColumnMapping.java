@@ -4,12 +4,14 @@ import datapunk.lake.formats.ColumnRole;
 import datapunk.lake.formats.StatementOptions.Column;
 import datapunk.lake.model.hash.Sha256;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,7 @@ import java.util.stream.Collectors;
  */
 record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) {
     private static final int LAYOUT_LENGTH = 8;
+    private static final int MAX_NAME = 60;
     private static final Set<ColumnRole> MAIN =
             EnumSet.of(ColumnRole.BOOKED, ColumnRole.AMOUNT, ColumnRole.DEBIT, ColumnRole.CREDIT);
 
@@ -94,6 +97,11 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
                 && getColumn(ColumnRole.COUNTERPARTY) < column;
     }
 
+    /** Whether the header of the account leaves open that it is the counterparty's. */
+    boolean hasDoubtfulAccount() {
+        return ANYBODYS_ACCOUNT.contains(ColumnNames.simplify(describe(ColumnRole.ACCOUNT)));
+    }
+
     boolean isUsed(int column) {
         return roles.values().stream().anyMatch(columns -> columns.contains(column));
     }
@@ -120,16 +128,44 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
         return has(ColumnRole.BOOKED) && hasAmount();
     }
 
-    /** Whether only a bank would write these columns. A list of expenses also has a date, a text and an amount. */
-    boolean isCertain() {
-        boolean hasAccount = has(ColumnRole.BALANCE)
+    boolean hasText() {
+        return has(ColumnRole.TEXT) || has(ColumnRole.COUNTERPARTY);
+    }
+
+    boolean endsWithText() {
+        return roles.getOrDefault(ColumnRole.TEXT, List.of()).contains(header.size() - 1);
+    }
+
+    int findLastUsedColumn() {
+        int last = 0;
+        for (List<Integer> columns : roles.values()) {
+            last = Math.max(last, Collections.max(columns));
+        }
+        return last;
+    }
+
+    /**
+     * Whether only a bank would write these columns. A list of expenses also has a date, a text and an amount.
+     *
+     * @param hasAccountAbove whether the titles name an account
+     */
+    boolean isCertain(BooleanSupplier hasAccountAbove) {
+        if (!has(ColumnRole.BOOKED) || !hasText()) {
+            return false;
+        }
+        if (!has(ColumnRole.AMOUNT)) {
+            return has(ColumnRole.DEBIT) && has(ColumnRole.CREDIT);
+        }
+        return has(ColumnRole.BALANCE)
                 || has(ColumnRole.ACCOUNT)
-                || header.stream()
-                        .map(ColumnNames::simplify)
-                        .anyMatch(name -> name.contains("iban") || ANYBODYS_ACCOUNT.contains(name));
-        return has(ColumnRole.BOOKED)
-                && (has(ColumnRole.TEXT) || has(ColumnRole.COUNTERPARTY))
-                && (has(ColumnRole.AMOUNT) ? hasAccount : has(ColumnRole.DEBIT) && has(ColumnRole.CREDIT));
+                || hasAnybodysAccount()
+                || hasAccountAbove.getAsBoolean();
+    }
+
+    private boolean hasAnybodysAccount() {
+        return header.stream()
+                .map(ColumnNames::simplify)
+                .anyMatch(name -> name.contains("iban") || ANYBODYS_ACCOUNT.contains(name));
     }
 
     /** Returns the roles as the option {@code columns} has them. */
@@ -143,9 +179,9 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
     String nameColumn(int column) {
         String name = header.get(column);
         boolean isUnique = !name.isEmpty() && header.indexOf(name) == column && !name.startsWith("#");
-        return isUnique && name.length() <= 60 && name.chars().noneMatch(c -> c == ';' || Character.isISOControl(c))
-                ? name
-                : "#" + (column + 1);
+        boolean fitsOption =
+                name.length() <= MAX_NAME && name.chars().noneMatch(c -> c == ';' || Character.isISOControl(c));
+        return isUnique && fitsOption ? name : "#" + (column + 1);
     }
 
     /** Returns a hash of the headers, which is the same for all exports of one kind, whatever their order. */

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.bank;
 
+import datapunk.lake.formats.ColumnRole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,24 +48,40 @@ final class ColumnNames {
     /** Returns the letters and digits of a header, in lower case and without accents. */
     static String simplify(String header) {
         var simple = new StringBuilder();
-        Normalizer.normalize(header.substring(0, Math.min(header.length(), MAX_HEADER)), Normalizer.Form.NFD)
-                .chars()
-                .filter(Character::isLetterOrDigit)
-                .forEach(c -> simple.append(Character.toLowerCase((char) c)));
+        String start = header.substring(0, Math.min(header.length(), MAX_HEADER));
+        String decomposed = Normalizer.normalize(start, Normalizer.Form.NFKD);
+        for (int i = 0; i < decomposed.length(); i++) {
+            if (Character.isLetterOrDigit(decomposed.charAt(i))) {
+                simple.append(Character.toLowerCase(decomposed.charAt(i)));
+            }
+        }
         return simple.toString();
     }
 
     /** Returns the currency with which a header such as {@code Amount (EUR)} ends, or an empty text. */
     static String findCurrency(String header) {
-        String inner = header.endsWith(")") ? header.substring(0, header.length() - 1) : header;
+        String inner = removeBracket(header);
         int start = Math.max(inner.lastIndexOf('('), Math.max(inner.lastIndexOf(' '), inner.lastIndexOf('_'))) + 1;
         return start > 0 && Currencies.isCurrency(inner.substring(start)) ? inner.substring(start) : "";
     }
 
+    private static String removeBracket(String header) {
+        String plain = Normalizer.normalize(header, Normalizer.Form.NFKC).replace('[', '(');
+        return plain.endsWith(")") || plain.endsWith("]") ? plain.substring(0, plain.length() - 1) : plain;
+    }
+
     /** Returns a header in the form in which it is looked up. */
     static String toKey(String header) {
-        String currency = findCurrency(header);
-        return simplify(currency.isEmpty() ? header : header.substring(0, header.lastIndexOf(currency)));
+        String inner = removeBracket(header);
+        return simplify(inner.substring(0, inner.length() - findCurrency(header).length()));
+    }
+
+    /** Rules out most rows quickly: every header has a name for the date. */
+    boolean hasDateHeader(List<String> row) {
+        List<String> known = names.getOrDefault(ColumnRole.BOOKED.code(), List.of());
+        return row.stream()
+                .anyMatch(cell ->
+                        !cell.isEmpty() && !Character.isDigit(cell.charAt(0)) && known.contains(simplify(cell)));
     }
 
     /** Lists the columns that may have a role, the best one first. @param keys the headers, from {@link #toKey} */

@@ -2,6 +2,7 @@ package datapunk.lake.formats.bank;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import java.text.Normalizer;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -41,18 +42,31 @@ final class Currencies {
                     "ZŁ PLN",
                     "KČ CZK",
                     "FT HUF",
-                    "円 JPY")
+                    "円 JPY",
+                    "C$ CAD",
+                    "S$ SGD",
+                    "MX$ MXN",
+                    "NT$ TWD",
+                    "₱ PHP",
+                    "₫ VND",
+                    "₦ NGN",
+                    "RM MYR",
+                    "RP IDR",
+                    "LEI RON",
+                    "ЛВ BGN")
             .map(pair -> pair.split(" "))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
 
     /** Symbols that several currencies share, each with the most common of them. */
-    private static final Map<String, String> SHARED_SYMBOLS = Map.of("$", "USD", "¥", "JPY", "KR", UNKNOWN);
+    private static final Map<String, String> SHARED_SYMBOLS =
+            Map.of("$", "USD", "¥", "JPY", "KR", UNKNOWN, "RS", "INR");
 
     private Currencies() {}
 
     /** Returns the code that a text certainly stands for. */
     static Optional<String> find(String text) {
-        String upper = text.strip().toUpperCase(Locale.ROOT);
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replace(".", "");
+        String upper = plain.strip().toUpperCase(Locale.ROOT);
         return DECIMALS.containsKey(upper) ? Optional.of(upper) : Optional.ofNullable(SYMBOLS.get(upper));
     }
 
@@ -72,10 +86,10 @@ final class Currencies {
                 return stated; // Such as BTC.
             }
             String assumed = SHARED_SYMBOLS.getOrDefault(stated.toUpperCase(Locale.ROOT), UNKNOWN);
-            sink.assumed((assumed.equals(UNKNOWN)
-                            ? "The file names no currency, so its amounts have none."
-                            : "Several currencies have the symbol " + stated + "; assumed " + assumed + ".")
-                    + " Use --currency to set it.");
+            String reason = assumed.equals(UNKNOWN)
+                    ? "The file names no currency, so its amounts have none."
+                    : "Several currencies have the symbol " + stated + "; assumed " + assumed + ".";
+            sink.assumed(reason + " Use --currency to set it.");
             return assumed;
         });
     }

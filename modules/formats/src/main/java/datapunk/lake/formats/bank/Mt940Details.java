@@ -35,6 +35,9 @@ final class Mt940Details {
             readNumbered(payment, joined.substring(numbered.start(2)), numbered.group(2));
         } else if (NAMED.matcher(joined.strip()).lookingAt()) {
             readNamed(payment, joined);
+            if (payment.counterparty.isEmpty() && payment.purpose.isEmpty()) {
+                payment.purpose = AccountNumbers.maskStrictly(joined);
+            }
         } else {
             String text = decode.apply(lines.stream()
                     .map(line -> line.length() < FULL_LINE ? line + " " : line)

@@ -30,8 +30,9 @@ public final class Mt940Reader extends StatementReader {
     private static final Pattern STATEMENT =
             Pattern.compile("(?s)(?:^|[\\r\\n{:\\x01]):2[05]:.*?[\\r\\n]:(?:6[02][FM]?:[CD] ?\\d{6}|61:\\d{6}|34F:)");
     private static final Pattern BALANCE = Pattern.compile("([CD]) ?\\d{6}([A-Z]{3})? ?(\\d{1,18}(?:[,.]\\d{0,6})?)");
-    private static final Pattern ENTRY = Pattern.compile(
-            "(?<value>\\d{6})(?<booked>\\d{4})? *(?<side>[RE]?[CD])[A-Z]? ?(?<amount>\\d{1,18}+(?:[,.]\\d{0,6}+)?+)(?<type>[A-Z ][A-Z\\d ]{3})(?<references>.*)");
+    private static final Pattern ENTRY =
+            Pattern.compile("(?<value>\\d{6})(?<booked>\\d{4})? *(?<side>[RE]?[CD])[A-Z]? ?"
+                    + "(?<amount>\\d{1,18}+(?:[,.]\\d{0,6}+)?+)(?<type>[A-Z ][A-Z\\d ]{3}|(?=//))(?<references>.*)");
     private static final int MAX_HEADER = 600;
 
     @Override
@@ -218,9 +219,10 @@ public final class Mt940Reader extends StatementReader {
                     Currencies.choose(currency, options, sink),
                     chooseAccount(account, "", "MT940", options, sink));
             payment.isPending = side.startsWith("E");
-            payment.type = parts.group("type").substring(1);
+            String type = parts.group("type");
+            payment.type = type.isEmpty() ? "" : type.substring(1); // Its first letter only says who has sent it.
             payment.keep("valueDate", parts.group("value"));
-            payment.keep("type", parts.group("type").strip());
+            payment.keep("type", type.strip());
             // Some banks write the other account as the reference, or in the second line.
             payment.keep(
                     "references",

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -57,7 +58,7 @@ final class Notation {
             WrittenAmount.parse(entry.get(role)).ifPresent(amount -> {
                 amounts.add(amount);
                 hasDollars |= amount.currency().equals("$");
-                if (amount.digits().chars().anyMatch(c -> c > '0')) {
+                if (!amount.isZero()) {
                     surplusOfMinus.merge(role, amount.sign() == Sign.MINUS ? 1L : -1L, Long::sum);
                 }
             });
@@ -72,13 +73,19 @@ final class Notation {
     }
 
     private void surveyDate(WrittenEntry entry) {
-        boolean isValid = surveyed.parse(CsvCell.of(entry.get(entry.findDateRole())));
+        boolean isValid = surveyed.parse(WrittenDate.toCell(entry.get(entry.findDateRole())));
         for (Order candidate : Order.values()) {
             if (surveyed.numericDate().isPresent() ? surveyed.reorder(candidate) : isValid) {
                 lastDays.merge(candidate, PaymentTime.of(surveyed).day(), (a, b) -> a.isAfter(b) ? a : b);
             }
         }
         dates.add(surveyed);
+        // The day of payment may show the order where the booking days do not.
+        if (entry.findDateRole() == ColumnRole.BOOKED
+                && !entry.get(ColumnRole.PAID).isEmpty()) {
+            surveyed.parse(WrittenDate.toCell(entry.get(ColumnRole.PAID)));
+            dates.add(surveyed);
+        }
     }
 
     /** Ends the first pass, and reports what is assumed. */
@@ -95,12 +102,10 @@ final class Notation {
     }
 
     private Optional<Character> findBalancedMark() {
-        return Optional.of(runs.entrySet().stream()
-                        .filter(run -> run.getValue().addsUp())
-                        .map(Map.Entry::getKey)
-                        .toList())
-                .filter(marks -> marks.size() == 1)
-                .map(List::getFirst);
+        List<Character> marks = runs.keySet().stream()
+                .filter(candidate -> Objects.requireNonNull(runs.get(candidate)).addsUp())
+                .toList();
+        return marks.size() == 1 ? Optional.of(marks.getFirst()) : Optional.empty();
     }
 
     private char assumeMark(Sink sink) {
@@ -118,15 +123,12 @@ final class Notation {
 
     /** Reads a date, with the time of another column if that is one. */
     Optional<PaymentTime> readDate(String date, String time) {
-        boolean isValid =
-                (!time.isEmpty() && parser.parse(CsvCell.of(date), CsvCell.of(time))) || parser.parse(CsvCell.of(date));
-        // Nine or more digits would be taken for seconds since 1970.
-        boolean isNumber = date.length() > "yyyymmdd".length()
-                && date.length() < "yyyymmddhhmmss".length()
-                && AccountNumbers.countDigits(date) == date.length();
-        return isValid && !isNumber
-                ? Optional.of(PaymentTime.of(parser)).filter(PaymentTime::isPlausible)
-                : Optional.empty();
+        if (date.isEmpty() || WrittenDate.isLongNumber(date)) {
+            return Optional.empty();
+        }
+        CsvCell day = WrittenDate.toCell(date);
+        boolean isValid = (!time.isEmpty() && parser.parse(day, CsvCell.of(time))) || parser.parse(day);
+        return isValid ? Optional.of(PaymentTime.of(parser)).filter(PaymentTime::isPlausible) : Optional.empty();
     }
 
     Optional<BigDecimal> readNumber(String text) {
@@ -144,12 +146,8 @@ final class Notation {
     private Optional<BigDecimal> readAmount(WrittenEntry entry, char decimalMark) {
         Optional<BigDecimal> sum = Optional.empty();
         for (ColumnRole role : AMOUNTS) {
-            if (!isBlank(entry.get(role))) {
-                Optional<BigDecimal> part = WrittenAmount.parse(entry.get(role))
-                        .flatMap(written -> written.read(decimalMark)
-                                .map(value -> isMoneyOut(entry, role, written.sign())
-                                        ? value.abs().negate()
-                                        : value.abs()));
+            if (!entry.getAmount(role).isEmpty()) {
+                Optional<BigDecimal> part = readPart(entry, role, decimalMark);
                 if (part.isEmpty() || (role == ColumnRole.FEE && sum.isEmpty())) {
                     return Optional.empty();
                 }
@@ -159,13 +157,15 @@ final class Notation {
         return sum;
     }
 
-    /** Some banks put a dash into the side that is empty. */
-    static boolean isBlank(String amount) {
-        return amount.isEmpty() || amount.equals("-") || amount.equals("–");
+    private Optional<BigDecimal> readPart(WrittenEntry entry, ColumnRole role, char decimalMark) {
+        return WrittenAmount.parse(entry.get(role)).flatMap(written -> {
+            boolean isOut = isMoneyOut(entry, role, written.sign());
+            return written.read(decimalMark).map(value -> isOut ? value.abs().negate() : value.abs());
+        });
     }
 
     private boolean isMoneyOut(WrittenEntry entry, ColumnRole role, Sign written) {
-        Sign sign = written == Sign.NONE && role != ColumnRole.FEE ? findSign(entry, role) : written;
+        Sign sign = role == ColumnRole.FEE ? written : findSign(entry, role, written);
         if (sign == Sign.DEBIT || sign == Sign.CREDIT || role == ColumnRole.AMOUNT) {
             return sign.isNegative();
         }
@@ -178,26 +178,30 @@ final class Notation {
         return (role != ColumnRole.CREDIT) != isReversed;
     }
 
-    /** Where no amount has a minus, the type may say "debit" or "credit". */
-    private Sign findSign(WrittenEntry entry, ColumnRole role) {
-        Sign sign = Sign.of(entry.get(ColumnRole.SIGN));
-        boolean isTypeSign = role == ColumnRole.AMOUNT && !amounts.hasMinus();
-        return sign == Sign.NONE && isTypeSign ? Sign.of(entry.get(ColumnRole.TYPE)) : sign;
+    /** A column of signs decides. Without one, the type may say "debit" or "credit", if no amount has a minus. */
+    private Sign findSign(WrittenEntry entry, ColumnRole role, Sign written) {
+        Sign stated = Sign.of(entry.get(ColumnRole.SIGN));
+        if (stated != Sign.NONE) {
+            return stated;
+        }
+        boolean isTypeSign = written == Sign.NONE && role == ColumnRole.AMOUNT && !amounts.hasMinus();
+        return isTypeSign ? Sign.of(entry.get(ColumnRole.TYPE)) : written;
     }
 
-    void addToRun(RunningBalance run, WrittenEntry entry) {
-        addToRun(run, entry, mark);
+    /** Whether an amount has a minus although its column of signs says "credit". */
+    static boolean hasConflictingSigns(WrittenEntry entry) {
+        return Sign.of(entry.get(ColumnRole.SIGN)) == Sign.CREDIT
+                && WrittenAmount.parse(entry.get(ColumnRole.AMOUNT))
+                        .filter(amount -> amount.sign() == Sign.MINUS && !amount.isZero())
+                        .isPresent();
     }
 
     private void addToRun(RunningBalance run, WrittenEntry entry, char decimalMark) {
-        if (entry.mapping.has(ColumnRole.BALANCE) && !entry.isPending()) {
-            readAmount(entry, decimalMark)
-                    .ifPresent(amount -> run.add(
-                            entry.account + entry.get(ColumnRole.ACCOUNT) + entry.get(ColumnRole.CURRENCY),
-                            amount,
-                            WrittenAmount.parse(entry.get(ColumnRole.BALANCE))
-                                    .flatMap(balance -> balance.read(decimalMark))));
-        }
+        readAmount(entry, decimalMark).ifPresent(amount -> run.add(entry, amount, decimalMark));
+    }
+
+    char getDecimalMark() {
+        return mark;
     }
 
     /** Whether so much of what was read came in that the file may list spending as positive. */

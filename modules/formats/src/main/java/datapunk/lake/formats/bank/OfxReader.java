@@ -123,8 +123,8 @@ public final class OfxReader extends StatementReader {
             Optional<PaymentTime> booked = readDay(entry.get(dayTag));
             // OFX has no separators of thousands, so a single mark is the decimal one.
             char mark = marks.findCertain().or(marks::findAmbiguous).orElse('.');
-            Optional<BigDecimal> amount = WrittenAmount.parse(entry.get("TRNAMT"))
-                    .flatMap(written -> written.read(mark).or(() -> written.read(mark == '.' ? ',' : '.')));
+            Optional<BigDecimal> amount =
+                    WrittenAmount.parse(entry.get("TRNAMT")).flatMap(written -> written.readPreferring(mark));
             if (booked.isEmpty()) {
                 reject(entry, "time", dayTag);
             } else if (amount.isEmpty()) {

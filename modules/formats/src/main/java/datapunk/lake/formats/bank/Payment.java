@@ -38,6 +38,10 @@ final class Payment {
 
     boolean isPending;
     boolean isCardAccount;
+
+    /** Whether it is known to move money between the user's accounts, whatever its type says. */
+    boolean isTransfer;
+
     Optional<PaymentTime> paid = Optional.empty();
     Optional<BigDecimal> originalAmount = Optional.empty();
     String originalCurrency = "";

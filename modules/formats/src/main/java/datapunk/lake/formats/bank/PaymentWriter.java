@@ -123,6 +123,9 @@ final class PaymentWriter {
 
     private static PaymentMethod findMethod(Payment payment, String text) {
         PaymentMethod method = PaymentMethod.ofType(payment.type);
+        if (payment.isTransfer && method != PaymentMethod.FEE) {
+            return PaymentMethod.TRANSFER;
+        }
         method = method == PaymentMethod.OTHER ? PaymentMethod.ofText(text) : method;
         // A credit on a card's account may be its repayment.
         return method == PaymentMethod.OTHER && payment.isCardAccount && payment.amount.signum() < 0

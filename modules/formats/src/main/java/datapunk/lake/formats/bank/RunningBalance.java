@@ -1,5 +1,6 @@
 package datapunk.lake.formats.bank;
 
+import datapunk.lake.formats.ColumnRole;
 import datapunk.lake.formats.Sink;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -18,7 +19,16 @@ final class RunningBalance {
     private long forwards;
     private long backwards;
 
-    void add(String ofAccount, BigDecimal amount, Optional<BigDecimal> after) {
+    void add(WrittenEntry entry, BigDecimal amount, char decimalMark) {
+        if (entry.mapping.has(ColumnRole.BALANCE) && !entry.isPending()) {
+            add(
+                    entry.account + entry.get(ColumnRole.ACCOUNT) + entry.get(ColumnRole.CURRENCY),
+                    amount,
+                    WrittenAmount.parse(entry.get(ColumnRole.BALANCE)).flatMap(after -> after.read(decimalMark)));
+        }
+    }
+
+    private void add(String ofAccount, BigDecimal amount, Optional<BigDecimal> after) {
         balance = ofAccount.equals(account) ? balance : null;
         account = ofAccount;
         if (after.isEmpty()) {

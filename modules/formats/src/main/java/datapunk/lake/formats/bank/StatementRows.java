@@ -4,28 +4,15 @@ import datapunk.lake.formats.ColumnRole;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.StatementOptions;
 import datapunk.lake.formats.StatementOptions.Column;
-import datapunk.lake.formats.bank.Payment.PaymentTime;
-import datapunk.lake.formats.csv.CsvCell;
 import datapunk.lake.formats.csv.CsvTable;
-import datapunk.lake.formats.csv.CsvTimestamp;
-import datapunk.lake.formats.csv.CsvTimestamp.Order;
 import datapunk.lake.model.ElementNames;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,38 +23,23 @@ final class StatementRows {
     /** The header must be among so many rows. */
     static final int MAX_TITLE_ROWS = 40;
 
-    private static final Pattern TOTAL = Pattern.compile(
-            "(?i)((opening|closing|beginning|ending|starting|previous|new|alter|neuer|letzter|anfangs|end|schluss) ?)?(balance|saldo|kontostand)"
-                    + "( (brought|carried) forward| (as of|vom|am) .*)?:?|(sub)?totals?:?|(gesamt)?summe:?");
-    private static final Pattern ACCOUNT_NAME =
-            Pattern.compile("iban|konto|account|card|karte|compte|cuenta|conto|rekening|^number$");
-    private static final Pattern REFERENCE_NAME =
-            Pattern.compile("id$|ref|dat|valuta|wert|check|cheque|saldo|balance|kontostand|amount|betrag");
-    private static final Pattern LABELLED_ACCOUNT =
-            Pattern.compile("(?i)(?:account|konto|card|karte)[^\\d]{0,30}(\\d[\\d*xX -]{3,30}\\d)");
-    private static final Pattern LABELLED_CURRENCY =
-            Pattern.compile("(?i:currency|währung|bewertet in)\\W+([A-Z]{3})\\b|\\d[.,]\\d\\d ?([A-Z]{3}\\b|€)");
+    private static final Pattern TOTAL = Pattern.compile("(?i)"
+            + "(?:(?<which>opening|closing|beginning|ending|starting|previous|new|alter|neuer|letzter|anfangs|end|schluss) ?)?"
+            + "(?:balance|saldo|kontostand)(?<when> (?:brought|carried) forward| (?:as of|vom|am|zum|per) .*)?:?"
+            + "|(?:sub)?totals?:?|(?:gesamt)?summe:?");
 
-    /** The roles whose cells are also kept as they are, because no field has all that they say. */
-    private static final Set<ColumnRole> KEPT = EnumSet.of(
-            ColumnRole.TYPE,
-            ColumnRole.STATUS,
-            ColumnRole.ID,
-            ColumnRole.BALANCE,
-            ColumnRole.FEE,
-            ColumnRole.PAYER,
-            ColumnRole.ORIGINAL_AMOUNT);
+    /** A row with so many known names is a header, even if one of them is "Balance". */
+    private static final int MIN_HEADER_ROLES = 3;
 
     private final StatementDialect dialect;
     private final List<Column> columns;
     private final CsvTable table;
     private final Sink sink;
     private final Consumer<WrittenEntry> entries;
-    private final Map<Integer, UnaryOperator<String>> keptColumns = new TreeMap<>();
+    private final StatementTitles titles = new StatementTitles();
+    private KeptColumns keptColumns = new KeptColumns(new ColumnMapping(List.of(), Map.of()));
     private @Nullable ColumnMapping mapping;
     private @Nullable WrittenEntry previous;
-    private String account = "";
-    private String currency = "";
     private boolean isCardAccount;
 
     StatementRows(
@@ -79,45 +51,16 @@ final class StatementRows {
         this.entries = entries;
     }
 
-    /** Returns the mapping of a table that begins at this row. Without a header, the row is its first entry. */
-    static Optional<ColumnMapping> findMapping(StatementDialect dialect, List<String> row, List<Column> columns) {
-        if (row.stream().filter(cell -> !cell.isEmpty()).count() < 2) {
-            return Optional.empty();
-        }
-        if (row.stream().noneMatch(StatementRows::isDate)) {
-            return dialect.findMapping(row, columns);
-        }
-        return columns.isEmpty()
-                ? Optional.empty()
-                : dialect.findMapping(Collections.nCopies(row.size(), ""), columns)
-                        .filter(found -> isDate(row.get(
-                                found.getColumn(found.has(ColumnRole.BOOKED) ? ColumnRole.BOOKED : ColumnRole.PAID))));
-    }
-
-    /** Whether a cell is a date in any order. */
-    static boolean isDate(String cell) {
-        int digits = AccountNumbers.countDigits(cell);
-        boolean isNumber = digits == cell.length() && digits != "yyyymmdd".length();
-        if (digits < "dmyy".length() - 1 || isNumber || cell.length() > 40) {
-            return false;
-        }
-        var parser = new CsvTimestamp(Order.DAY_MONTH_YEAR);
-        return (parser.parse(CsvCell.of(cell))
-                        || (parser.numericDate().isPresent()
-                                && (parser.reorder(Order.MONTH_DAY_YEAR) || parser.reorder(Order.YEAR_MONTH_DAY))))
-                && PaymentTime.of(parser).isPlausible()
-                && (WrittenAmount.parse(cell).isEmpty() || digits == cell.length());
-    }
-
     void readAll() throws IOException {
         int width = 0;
         for (long row = 0; table.nextComplete(width) && (mapping != null || row < MAX_TITLE_ROWS); row++) {
             List<String> cells = table.cells();
             if (mapping == null) {
-                findMapping(dialect, cells, columns).ifPresentOrElse(this::begin, () -> readTitle(cells));
+                findMapping(cells).ifPresentOrElse(this::begin, () -> readTitle(cells));
             }
             if (mapping != null && readRow(mapping, cells)) {
-                width = countNeededCells(mapping, cells.size());
+                // A last row is cut off if it lacks a cell with a role that the row before it has.
+                width = Math.min(cells.size(), mapping.findLastUsedColumn() + 1);
             }
         }
         flush();
@@ -129,65 +72,29 @@ final class StatementRows {
         }
     }
 
-    /** A last row is cut off if it lacks a cell with a role that the row before it has. */
-    private static int countNeededCells(ColumnMapping mapping, int cells) {
-        return Math.min(
-                cells,
-                1
-                        + mapping.roles().values().stream()
-                                .flatMap(List::stream)
-                                .max(Integer::compare)
-                                .orElse(0));
+    private Optional<ColumnMapping> findMapping(List<String> cells) {
+        return dialect.findMapping(cells, columns, () -> !titles.getAccount().isEmpty());
     }
 
     private void begin(ColumnMapping found) {
         if (mapping == null && dialect == StatementDialect.BANK && found.hasHeader()) {
             sink.count(ElementNames.STATEMENT_LAYOUT + found.computeLayout());
         }
+        if (found.hasDoubtfulAccount() && !titles.getAccount().isEmpty() && !isChosen(columns, ColumnRole.ACCOUNT)) {
+            found.roles().remove(ColumnRole.ACCOUNT);
+        }
         mapping = found;
         isCardAccount = ColumnNames.simplify(found.describe(ColumnRole.ACCOUNT)).matches("(card|karte).*");
-        keptColumns.clear();
-        for (int column = 0; column < found.header().size(); column++) {
-            int index = column;
-            String name = ColumnNames.simplify(found.header().get(column));
-            if (!found.isUsed(column) || KEPT.stream().anyMatch(role -> found.getColumn(role) == index)) {
-                boolean isReference =
-                        found.isUsed(column) || REFERENCE_NAME.matcher(name).find();
-                keptColumns.put(
-                        column,
-                        isReference && !name.contains("accountid")
-                                ? cell -> cell
-                                : ACCOUNT_NAME.matcher(name).find()
-                                        ? AccountNumbers::maskField
-                                        : StatementRows::maskIfNumber);
-            }
-        }
+        keptColumns = new KeptColumns(found);
     }
 
-    /** A column with an unknown header may hold accounts. */
-    private static String maskIfNumber(String cell) {
-        return cell.matches("[A-Z]{0,2}[\\d -]{7,}(\\.\\d+[A-Z])?") && !isDate(cell)
-                ? AccountNumbers.maskField(cell)
-                : cell;
+    /** Whether the user has said which column has a role. */
+    static boolean isChosen(List<Column> columns, ColumnRole role) {
+        return columns.stream().anyMatch(column -> column.role() == role);
     }
 
-    /** The rows above a header may name the account and its currency. */
     private void readTitle(List<String> cells) {
-        String text = String.join(" ", cells);
-        Matcher number = LABELLED_ACCOUNT.matcher(text);
-        Matcher code = LABELLED_CURRENCY.matcher(text);
-        Optional<String> iban = AccountNumbers.findIban(text);
-        if (iban.isPresent()
-                || (account.isEmpty()
-                        && number.find()
-                        && !isDate(number.group(1))
-                        && AccountNumbers.countDigits(number.group(1)) > 4)) {
-            account = iban.orElseGet(() -> number.group(1));
-        }
-        if (code.find()) {
-            currency = Currencies.find(Objects.requireNonNullElse(code.group(1), code.group(2)))
-                    .orElse(currency);
-        }
+        titles.add(cells);
         sink.count("titleRows");
     }
 
@@ -197,56 +104,71 @@ final class StatementRows {
             return false;
         }
         WrittenEntry entry = toEntry(current, cells);
-        boolean hasDate = AccountNumbers.countDigits(entry.get(entry.findDateRole())) > 0;
-        List<String> amounts = Stream.of(ColumnRole.AMOUNT, ColumnRole.DEBIT, ColumnRole.CREDIT)
-                .map(entry::get)
-                .filter(cell -> !Notation.isBlank(cell))
-                .toList();
-        boolean hasAmount = amounts.stream().anyMatch(cell -> AccountNumbers.countDigits(cell) > 0);
-        if (isTotal(entry, cells, hasDate && hasAmount)) {
-            flush();
+        String date = entry.get(entry.findDateRole());
+        boolean hasDate = AccountNumbers.countDigits(date) > 0;
+        String amounts = joinAmounts(entry);
+        boolean hasAmount = AccountNumbers.countDigits(amounts) > 0;
+        boolean isTotal =
+                hasDate && hasAmount && WrittenDate.isDate(date) ? isDatedTotal(entry) : isTotal(entry, cells);
+        if (!isTotal && previous != null && date.isEmpty() && amounts.isEmpty() && hasText(entry)) {
+            continueText(previous, entry);
+            return false;
+        }
+        flush();
+        if (isTotal) {
             sink.count("totalRows");
-        } else if (cells.stream().skip(current.header().size()).anyMatch(cell -> !cell.isEmpty()) && hasDate) {
-            flush();
+        } else if (hasDate && mayBeShifted(current, cells)) {
             sink.reject("too-many-cells", "", entry.position, entry.fragment);
-        } else if (hasAmount || (hasDate && isDate(entry.get(entry.findDateRole())))) {
-            flush();
+        } else if (hasAmount || WrittenDate.isDate(date)) {
             previous = entry;
             return true;
-        } else if (previous != null
-                && amounts.isEmpty()
-                && entry.get(entry.findDateRole()).isEmpty()
-                && hasText(entry)) {
-            continueText(previous, entry);
         } else {
-            flush();
             findNextMapping(cells).ifPresentOrElse(this::begin, () -> readTitle(cells));
         }
         return false;
     }
 
+    private static String joinAmounts(WrittenEntry entry) {
+        return entry.getAmount(ColumnRole.AMOUNT)
+                + entry.getAmount(ColumnRole.DEBIT)
+                + entry.getAmount(ColumnRole.CREDIT);
+    }
+
+    /** Cells beyond the header can be the lines of a text in its last column. Otherwise a value contains the separator. */
+    private boolean mayBeShifted(ColumnMapping current, List<String> cells) {
+        return !listSurplus(current, cells).isEmpty() && !(current.endsWithText() && table.separator() != ',');
+    }
+
+    private static List<String> listSurplus(ColumnMapping current, List<String> cells) {
+        int width = current.header().size();
+        return cells.size() <= width
+                ? List.of()
+                : cells.stream().skip(width).filter(cell -> !cell.isEmpty()).toList();
+    }
+
     /** A further table has its own columns. Under the earlier ones, its rows would be misread. */
     private Optional<ColumnMapping> findNextMapping(List<String> cells) {
-        return findMapping(dialect, cells, columns)
+        return findMapping(cells)
                 .filter(ColumnMapping::hasHeader)
                 .or(() -> Optional.of(ColumnMapping.ofNames(cells, ColumnNames.BANK))
                         .filter(ColumnMapping::hasDateAndAmount));
     }
 
-    /** A shop can be called "Total", so a row with a date and an amount is a total only if it names a balance in two words. */
-    private static boolean isTotal(WrittenEntry entry, List<String> cells, boolean isComplete) {
-        if (isComplete && isDate(entry.get(entry.findDateRole()))) {
-            String text = entry.get(ColumnRole.TEXT).isEmpty()
-                    ? entry.get(ColumnRole.COUNTERPARTY)
-                    : entry.get(ColumnRole.TEXT);
-            Matcher total = TOTAL.matcher(text);
-            return total.matches()
-                    && ((total.group(1) != null && !text.regionMatches(true, 0, "new", 0, 3))
-                            || total.group(4) != null);
+    /** A shop can be called "Total" or "New Balance", so a row with a date and an amount needs clearer words. */
+    private static boolean isDatedTotal(WrittenEntry entry) {
+        String text = entry.get(ColumnRole.TEXT);
+        Matcher total = TOTAL.matcher(text.isEmpty() ? entry.get(ColumnRole.COUNTERPARTY) : text);
+        if (!total.matches()) {
+            return false;
         }
+        String which = total.group("which");
+        return total.group("when") != null || (which != null && !which.equalsIgnoreCase("new"));
+    }
+
+    private static boolean isTotal(WrittenEntry entry, List<String> cells) {
         return !entry.isPending()
                 && cells.stream().anyMatch(cell -> TOTAL.matcher(cell).matches())
-                && ColumnMapping.ofNames(cells, ColumnNames.BANK).roles().size() < 3;
+                && ColumnMapping.ofNames(cells, ColumnNames.BANK).roles().size() < MIN_HEADER_ROLES;
     }
 
     private static boolean hasText(WrittenEntry entry) {
@@ -259,33 +181,26 @@ final class StatementRows {
         if (entry.get(ColumnRole.TEXT).length() > StatementText.MAX_LENGTH) {
             sink.reject("value-too-long", "", rest.position, rest.fragment);
         } else {
-            entry.values.put(
-                    ColumnRole.TEXT,
-                    (entry.get(ColumnRole.TEXT) + "\n" + rest.get(ColumnRole.COUNTERPARTY) + " "
-                                    + rest.get(ColumnRole.TEXT))
-                            .strip());
+            entry.addText(rest.get(ColumnRole.COUNTERPARTY) + " " + rest.get(ColumnRole.TEXT));
         }
     }
 
     private WrittenEntry toEntry(ColumnMapping current, List<String> cells) {
         var entry = new WrittenEntry(table.position(), table.fragment(), current);
-        IntFunction<String> cell = column -> column < cells.size() ? cells.get(column) : "";
-        current.roles()
-                .forEach((role, indexes) -> entry.values.put(
-                        role,
-                        indexes.size() == 1
-                                ? cell.apply(indexes.getFirst())
-                                : indexes.stream()
-                                        .map(cell::apply)
-                                        .filter(text -> !text.isEmpty())
-                                        .collect(Collectors.joining("\n"))));
-        keptColumns.forEach((column, mask) -> {
-            if (!cell.apply(column).isEmpty()) {
-                entry.others.put(current.nameColumn(column), mask.apply(cell.apply(column)));
+        current.roles().forEach((role, indexes) -> {
+            for (int column : indexes) {
+                String cell = column < cells.size() ? cells.get(column) : "";
+                if (role == ColumnRole.TEXT) {
+                    entry.addText(cell);
+                } else {
+                    entry.values.put(role, cell);
+                }
             }
         });
-        entry.account = account;
-        entry.currency = currency;
+        entry.addText(String.join(" ", listSurplus(current, cells)));
+        keptColumns.copy(cells, entry);
+        entry.account = titles.getAccount();
+        entry.currency = titles.getCurrency();
         entry.isCardAccount = isCardAccount;
         return entry;
     }

@@ -40,23 +40,29 @@ public abstract class StatementTableReader extends StatementReader {
     }
 
     Optional<ColumnMapping> findMapping(List<List<String>> rows, List<Column> columns) {
-        return rows.stream()
-                .flatMap(row -> StatementRows.findMapping(dialect, row, columns).stream())
-                .findFirst();
+        for (int row = 0; row < rows.size(); row++) {
+            List<List<String>> above = rows.subList(0, row);
+            Optional<ColumnMapping> mapping = dialect.findMapping(rows.get(row), columns, () -> namesAccount(above));
+            if (mapping.isPresent()) {
+                return mapping;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean namesAccount(List<List<String>> rows) {
+        var titles = new StatementTitles();
+        rows.forEach(titles::add);
+        return !titles.getAccount().isEmpty();
     }
 
     @Override
     void readStatement(Content content, Sink sink) throws IOException {
         ReadOptions options = content.options();
-        new WrittenStatement(dialect, options, sink)
-                .read(
-                        content.bytes(),
-                        (bytes, passSink, entries) -> new StatementRows(
-                                        dialect,
-                                        options.statement().columns(),
-                                        CsvTable.of(bytes, options, passSink),
-                                        passSink,
-                                        entries)
-                                .readAll());
+        List<Column> columns = options.statement().columns();
+        new WrittenStatement(dialect, options, sink).read(content.bytes(), (bytes, passSink, entries) -> {
+            CsvTable table = CsvTable.of(bytes, options, passSink);
+            new StatementRows(dialect, columns, table, passSink, entries).readAll();
+        });
     }
 }

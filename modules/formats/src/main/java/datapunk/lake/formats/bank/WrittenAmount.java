@@ -1,6 +1,7 @@
 package datapunk.lake.formats.bank;
 
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -19,11 +20,12 @@ record WrittenAmount(String digits, Sign sign, String currency) {
     private static final int GROUP = 3;
     private static final Pattern PARTS =
             Pattern.compile("(\\D*?)((?:\\d|(?<!\\p{L})[.,](?=\\d))(?:[\\d.,]|[ '’](?=\\d{3}))*+)(\\D*)");
+    private static final Pattern WITH_EXPONENT = Pattern.compile("-?\\d([.,]\\d+)?[eE][-+]?0?\\d");
     private static final Pattern WORD = Pattern.compile("[-+()]|[^-+() .]+");
     private static final Pattern WITH_POINT = Pattern.compile("(\\d*|\\d{1,3}(,\\d{2,3})*,\\d{3})(\\.\\d*)?");
     private static final Pattern WITH_COMMA = Pattern.compile("(\\d*|\\d{1,3}(\\.\\d{3})+)(,\\d*)?");
     private static final Set<String> DEBITS =
-            Set.of("dr", "db", "d", "s", "debit", "dbit", "soll", "af", "belastung", "out");
+            Set.of("dr", "db", "d", "s", "debit", "debet", "dbit", "soll", "af", "belastung", "out");
     private static final Set<String> CREDITS =
             Set.of("cr", "c", "h", "credit", "crdt", "haben", "bij", "gutschrift", "in");
 
@@ -53,18 +55,40 @@ record WrittenAmount(String digits, Sign sign, String currency) {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        String plain = text.replace('\u00a0', ' ')
-                .replace('\u202f', ' ')
+        boolean isMinus = text.charAt(0) == '-';
+        String unsigned = isMinus ? text.substring(1) : text;
+        Optional<WrittenAmount> amount = isBareNumber(unsigned)
+                ? Optional.of(new WrittenAmount(unsigned, isMinus ? Sign.MINUS : Sign.NONE, ""))
+                : parseWithWords(text);
+        return amount.filter(found -> found.fits('.') || found.fits(','));
+    }
+
+    /** Most amounts are, and need no regular expression. */
+    private static boolean isBareNumber(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if ((c < '0' || c > '9') && (i == 0 || (c != '.' && c != ','))) {
+                return false;
+            }
+        }
+        return !text.isEmpty();
+    }
+
+    private static Optional<WrittenAmount> parseWithWords(String text) {
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replace('\u200e', ' ') // The marks for the direction of writing.
+                .replace('\u200f', ' ')
                 .replace('−', '-')
                 .replace('–', '-');
-        Matcher parts = PARTS.matcher(plain);
+        Matcher parts = PARTS.matcher(removeExponent(plain));
         if (!parts.matches()) {
             return Optional.empty();
         }
         Sign sign = Sign.NONE;
         String currency = "";
         // An apostrophe in front keeps a spreadsheet from taking the minus for a formula.
-        for (Matcher word = WORD.matcher(parts.group(1).replace("'", "") + " " + parts.group(3)); word.find(); ) {
+        Matcher word = WORD.matcher(parts.group(1).replace("'", "") + " " + parts.group(3));
+        while (word.find()) {
             if (Sign.of(word.group()) != Sign.NONE) {
                 sign = Sign.of(word.group());
             } else if (currency.isEmpty() && Currencies.isCurrency(word.group())) {
@@ -74,15 +98,40 @@ record WrittenAmount(String digits, Sign sign, String currency) {
             }
         }
         String digits = parts.group(2).replace(" ", "").replace("'", "").replace("’", "");
-        return Optional.of(new WrittenAmount(digits, sign, currency))
-                .filter(amount -> amount.fits('.') || amount.fits(','));
+        return Optional.of(new WrittenAmount(digits, sign, currency));
+    }
+
+    /** Writes out a number that a spreadsheet has saved as {@code 1.25E+02}, with the same decimal mark. */
+    private static String removeExponent(String text) {
+        if (!WITH_EXPONENT.matcher(text).matches()) {
+            return text;
+        }
+        var value = new BigDecimal(text.replace(',', '.')).stripTrailingZeros();
+        String plain = value.toPlainString();
+        // Three decimals could be taken for thousands.
+        return (value.scale() == GROUP ? plain + "0" : plain).replace('.', text.contains(",") ? ',' : '.');
+    }
+
+    boolean isZero() {
+        for (int i = 0; i < digits.length(); i++) {
+            if (digits.charAt(i) > '0') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether it can have this decimal mark. {@code 1,234} can have either, and {@code 0,234} only the comma. */
     boolean fits(char mark) {
-        boolean isGrouped = digits.indexOf(mark == '.' ? ',' : '.') >= 0;
-        return (mark == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches()
-                && !(isGrouped && digits.startsWith("0") && digits.indexOf(mark) < 0);
+        int decimals = digits.indexOf(mark);
+        int lastGroup = digits.lastIndexOf(mark == '.' ? ',' : '.');
+        if (lastGroup < 0) {
+            return decimals == digits.lastIndexOf(mark);
+        }
+        int wholeEnd = decimals < 0 ? digits.length() : decimals;
+        return wholeEnd - lastGroup == GROUP + 1
+                && !(digits.startsWith("0") && decimals < 0)
+                && (mark == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches();
     }
 
     /** Returns the only mark that it has, if that may separate decimals as well as thousands. */
@@ -91,6 +140,11 @@ record WrittenAmount(String digits, Sign sign, String currency) {
         return at > 0 && !Character.isDigit(digits.charAt(at)) && fits('.') && fits(',')
                 ? Optional.of(digits.charAt(at))
                 : Optional.empty();
+    }
+
+    /** Returns its value with this decimal mark, or else with the other one. */
+    Optional<BigDecimal> readPreferring(char mark) {
+        return read(mark).or(() -> read(mark == '.' ? ',' : '.'));
     }
 
     /** Returns its value with its sign, unless it does not fit the decimal mark. */

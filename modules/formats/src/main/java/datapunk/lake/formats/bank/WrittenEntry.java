@@ -29,6 +29,19 @@ final class WrittenEntry {
         return values.getOrDefault(role, "");
     }
 
+    /** Returns the cell of an amount. Some banks put a dash into the side that is empty. */
+    String getAmount(ColumnRole role) {
+        String amount = get(role);
+        return amount.equals("-") || amount.equals("–") ? "" : amount;
+    }
+
+    /** Adds a line to the text, unless it is blank. */
+    void addText(String line) {
+        if (!line.isBlank()) {
+            values.merge(ColumnRole.TEXT, line.strip(), (first, second) -> first + "\n" + second);
+        }
+    }
+
     /** Returns the role of the date that stands for the booking day. A pending entry may have only that of payment. */
     ColumnRole findDateRole() {
         boolean isBooked = AccountNumbers.countDigits(get(ColumnRole.BOOKED)) > 0

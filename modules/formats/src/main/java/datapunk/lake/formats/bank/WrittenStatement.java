@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Reads the entries of a table or QIF file twice: to learn its {@link Notation}, and to write its payments. */
 final class WrittenStatement {
+    private static final List<ColumnRole> AMOUNTS = List.of(ColumnRole.AMOUNT, ColumnRole.DEBIT, ColumnRole.CREDIT);
+
     private final StatementDialect dialect;
     private final ReadOptions options;
     private final Sink sink;
@@ -28,7 +30,7 @@ final class WrittenStatement {
     private final RunningBalance balances = new RunningBalance();
     private final Map<String, BankAccount> accounts = new HashMap<>();
     private final Map<String, Optional<ZoneId>> zones = new HashMap<>();
-    private boolean hasAmountColumn;
+    private final Map<ColumnMapping, String> formats = new HashMap<>();
 
     /** Finds the entries of a file. */
     interface EntryScanner {
@@ -58,7 +60,20 @@ final class WrittenStatement {
             twice.release();
         }
         balances.report(sink);
-        if (dialect == StatementDialect.BANK && hasAmountColumn && notation.isMostlyMoneyIn() && !balances.addsUp()) {
+        if (dialect == StatementDialect.BANK) {
+            reportDoubts();
+        }
+    }
+
+    private void reportDoubts() {
+        if (accounts.size() > 1
+                && formats.keySet().stream().anyMatch(ColumnMapping::hasDoubtfulAccount)
+                && !StatementRows.isChosen(options.statement().columns(), ColumnRole.ACCOUNT)) {
+            sink.assumed("The table names several accounts, which were read as yours."
+                    + " Use --columns with an empty account= if they are the counterparties'.");
+        }
+        boolean hasAmountColumn = formats.keySet().stream().anyMatch(mapping -> mapping.has(ColumnRole.AMOUNT));
+        if (hasAmountColumn && notation.isMostlyMoneyIn() && !balances.addsUp()) {
             sink.assumed("Most amounts are positive, and were read as money that came in."
                     + " Use --columns with the role debit if they are spending.");
         }
@@ -89,20 +104,26 @@ final class WrittenStatement {
             Optional<PaymentTime> paid = notation.readDate(entry.get(ColumnRole.PAID), time);
             payment.paid = Optional.of(applyZone(paid.orElse(booked.get()), entry.get(ColumnRole.ZONE)));
             describe(payment, entry);
-            notation.addToRun(balances, entry);
-            hasAmountColumn = entry.mapping.has(ColumnRole.AMOUNT);
-            writer.write(payment, dialect.nameFormat(entry.mapping));
+            balances.add(entry, payment.amount, notation.getDecimalMark());
+            if (Notation.hasConflictingSigns(entry)) {
+                sink.assumed("Some credits have a negative amount. They were read as money that came in.");
+            }
+            writer.write(payment, nameFormat(entry.mapping));
         }
     }
 
+    private String nameFormat(ColumnMapping mapping) {
+        return formats.computeIfAbsent(mapping, dialect::nameFormat);
+    }
+
+    /** Returns the role of the first amount that is filled, or else of the first that the table has. */
     private static ColumnRole findAmountRole(WrittenEntry entry) {
-        List<ColumnRole> roles = Stream.of(ColumnRole.AMOUNT, ColumnRole.DEBIT, ColumnRole.CREDIT)
-                .filter(entry.mapping::has)
-                .toList();
-        return roles.stream()
-                .filter(role -> !Notation.isBlank(entry.get(role)))
-                .findFirst()
-                .orElse(roles.getFirst());
+        for (ColumnRole role : AMOUNTS) {
+            if (!entry.getAmount(role).isEmpty()) {
+                return role;
+            }
+        }
+        return AMOUNTS.stream().filter(entry.mapping::has).findFirst().orElseThrow();
     }
 
     private void reject(WrittenEntry entry, String what, ColumnRole role) {
@@ -152,13 +173,9 @@ final class WrittenStatement {
     }
 
     private void describe(Payment payment, WrittenEntry entry) {
-        String payer = entry.get(ColumnRole.PAYER);
-        String counterparty =
-                payment.amount.signum() > 0 && !payer.isEmpty() ? payer : entry.get(ColumnRole.COUNTERPARTY);
-        String[] texts = entry.get(ColumnRole.TEXT).split("\n", 2);
         payment.type = entry.get(ColumnRole.TYPE);
-        payment.counterparty = counterparty.isEmpty() ? texts[0].isEmpty() ? payment.type : texts[0] : counterparty;
-        payment.purpose = counterparty.isEmpty() ? texts.length > 1 ? texts[1] : "" : entry.get(ColumnRole.TEXT);
+        payment.isTransfer = dialect.isTransfer(entry);
+        describeCounterparty(payment, entry);
         payment.id = entry.get(ColumnRole.ID);
         payment.isPending = entry.isPending();
         payment.isCardAccount = entry.isCardAccount;
@@ -168,5 +185,18 @@ final class WrittenStatement {
                         .flatMap(amount -> Currencies.find(amount.currency())))
                 .orElse("");
         payment.others.putAll(entry.others);
+    }
+
+    /** Without a counterparty, the first line of the text stands for it, or else the type. */
+    private static void describeCounterparty(Payment payment, WrittenEntry entry) {
+        String payer = entry.get(ColumnRole.PAYER);
+        boolean isFromPayer = payment.amount.signum() > 0 && !payer.isEmpty();
+        payment.counterparty = isFromPayer ? payer : entry.get(ColumnRole.COUNTERPARTY);
+        payment.purpose = entry.get(ColumnRole.TEXT);
+        if (payment.counterparty.isEmpty()) {
+            String[] lines = payment.purpose.split("\n", 2);
+            payment.counterparty = lines[0].isEmpty() ? payment.type : lines[0];
+            payment.purpose = lines.length > 1 ? lines[1] : "";
+        }
     }
 }

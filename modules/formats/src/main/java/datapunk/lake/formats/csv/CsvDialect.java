@@ -46,6 +46,23 @@ final class CsvDialect {
         return best;
     }
 
+    /** Whether a byte is the comma of a number that fills a cell after a semicolon, as in {@code ;-1.234,56;}. */
+    private static boolean isDecimalComma(byte[] head, int at) {
+        if (head[at] != ',') {
+            return false;
+        }
+        int before = at - 1;
+        while (before >= 0 && "0123456789.+-".indexOf(head[before]) >= 0) {
+            before--;
+        }
+        int after = at + 1;
+        while (after < head.length && head[after] >= '0' && head[after] <= '9') {
+            after++;
+        }
+        boolean isNumber = before < at - 1 && after > at + 1;
+        return isNumber && before >= 0 && head[before] == ';' && after < head.length && head[after] == ';';
+    }
+
     /** The number of separators outside of quotes in each of the first rows. */
     private static int[] counts(byte[] head, byte separator) {
         int[] counts = new int[ROWS];
@@ -60,7 +77,7 @@ final class CsvDialect {
                 any = false;
             } else {
                 any |= b > ' ' || b < 0 || b == separator;
-                counts[rows] += b == separator && !quoted ? 1 : 0;
+                counts[rows] += b == separator && !quoted && !isDecimalComma(head, i) ? 1 : 0;
             }
         }
         return Arrays.copyOf(counts, rows < ROWS && any ? rows + 1 : rows);
