@@ -49,6 +49,7 @@
     people: () => import('./pages/PeoplePage.svelte'),
     vitals: () => import('./pages/VitalsPage.svelte'),
     documents: () => import('./pages/DocumentsPage.svelte'),
+    payments: () => import('./pages/PaymentsPage.svelte'),
     browse: () => import('./pages/BrowsePage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),

@@ -17,6 +17,7 @@
   import Phone from '@lucide/svelte/icons/phone'
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
   import UserRound from '@lucide/svelte/icons/user-round'
+  import Wallet from '@lucide/svelte/icons/wallet'
   import { untrack } from 'svelte'
   import type { Entry } from '../api/types'
   import { countsText, messageRoute } from '../logic/chats'
@@ -25,6 +26,7 @@
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../words/format'
   import { playText, sessionText } from '../logic/listening'
+  import { describeAmount } from '../logic/payments'
   import { personId } from '../logic/people'
   import { photosAmong } from '../logic/photos'
   import { sourceName } from '../logic/sources'
@@ -57,7 +59,7 @@
   const PHOTO_COLUMNS = 4
 
   const ICONS: Record<Family, typeof Mail> = {
-    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge, place: MapPin,
+    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, payment: Wallet, install: AppWindow, measure: Gauge, place: MapPin,
   }
   const iconOf = (e: Entry) => (e.session ? Music : ICONS[familyOf(e)])
   const roomy = $derived(isRoomy(day ?? [entries]))
@@ -80,6 +82,7 @@
     const family = familyOf(e)
     const title = e.title || (family === 'note' && e.text ? flattenChecklists(e.text) : e.text) || w.entries.untitled[family]
     if (e.cancelled) return `${w.people.cancelled}: ${title}`
+    if (e.payment) return `${describeAmount(e.payment)} · ${title}`
     if (family === 'mail' && e.person) return `${nameOf(e.person)}: ${title}`
     if (family === 'watch') return playText({ ...e, title })
     if (family === 'workout' && isWay && e.averageHeartRate) return w.entries.effort(e.averageHeartRate, e.energyKcal)

@@ -4,13 +4,15 @@
   import { type Night, sleepNights } from '../api/vitals'
   import { messageRoute } from '../logic/chats'
   import { factsOf, type Family, familyOf, nameOf } from '../logic/entries'
-  import { entryClock, entryZoneLabel } from '../logic/entry-time'
-  import { dayOf, distanceText, fileName, isoOf, spanText } from '../words/format'
+  import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
+  import { dayOf, distanceText, fileName, isoOf, longDay, spanText } from '../words/format'
+  import { describeAmount } from '../logic/payments'
   import { personId } from '../logic/people'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
   import ItemActions from '../parts/ItemActions.svelte'
   import NoteText from '../parts/NoteText.svelte'
+  import PaymentFacts from '../payments/PaymentFacts.svelte'
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -25,10 +27,12 @@
     zone: string
     /** The zone for which the entry was asked. */
     asked: string
+    /** The address of its day, if it is shown elsewhere. */
+    dayLink?: string
     onclose: () => void
   }
   /** An entry with all that its sources state, and for a workout how heart and height went. */
-  let { entry, zone, asked, onclose }: Props = $props()
+  let { entry, zone, asked, dayLink, onclose }: Props = $props()
 
   type Line = [number, number][]
   const FEWEST = 3
@@ -98,11 +102,13 @@
 
 <div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} {@attach first} data-testid="entry-card">
   <h2>{entry.cancelled ? `${w.people.cancelled}: ${title}` : title}</h2>
-  {#if !entry.wholeDay}<p class="dim num">{[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
+  {#if entry.payment}<p class="lead num">{describeAmount(entry.payment)}</p>{/if}
+  {#if !entry.wholeDay}<p class="dim num">{#if dayLink}{longDay(entryDay(entry, zone))},{/if} {[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if night}<NightChart {night} />{/if}
   {#if text && (family === 'note' || family === 'task')}<div class="text"><NoteText {text} /></div>
   {:else if text}<p class="text">{text}</p>{/if}
+  {#if entry.payment}<PaymentFacts payment={entry.payment} attributes={statements?.[0]?.attributes} />{/if}
   {#if family === 'note'}<NoteParts attributes={statements?.[0]?.attributes} />{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}
@@ -137,6 +143,7 @@
     {#if statements?.some((s) => s.source === 'mail')}<a class="button primary" href={href('mail', entry.id)}>{w.mail.read}</a>{/if}
     {#if entry.conversation}<a class="button primary" href={formatRoute(messageRoute(entry.id))}>{w.chats.open}</a>{/if}
     {#if family === 'workout'}<a class="button primary" href={href('vitals', entry.id)}>{w.vitals.workout.open}</a>{/if}
+    {#if dayLink}<a class="button" href={dayLink}>{w.search.openDay}</a>{/if}
     <button type="button" class="button" onclick={onclose}>{w.close}</button>
     <ItemActions ids={[entry.id]} title={entry.title ?? ''} ondone={onclose} />
   </div>

@@ -4,6 +4,7 @@ import * as api from '../api/lake'
 import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
 import { type Series, vitalSeries } from '../api/vitals'
 import { type DayNumber, hereOn, isoOf } from '../words/format'
+import { dropPaymentsOfOtherDays } from '../logic/payments'
 import { type Track, trackOf } from '../logic/track'
 import { devices } from '../state/devices.svelte'
 import { diary } from '../state/diary.svelte'
@@ -36,7 +37,7 @@ export class DayData {
       void Promise.all([
         api.entries({ from: start, to: end }, zone, stop.signal).catch(orNothing),
         vitalSeries({ from: isoOf(of), to: isoOf(of + 1), zone }, stop.signal).catch(orNothing),
-      ]).then(([entries, values]) => stop.signal.aborted || (this.#content = { day: of, entries, values: ofDay(values) }))
+      ]).then(([entries, values]) => stop.signal.aborted || (this.#content = { day: of, entries: dropPaymentsOfOtherDays(entries, of, zone), values: ofDay(values) }))
       return () => stop.abort()
     })
   }

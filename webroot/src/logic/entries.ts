@@ -2,11 +2,11 @@ import type { Entry } from '../api/types'
 import type { Part } from './story'
 
 /** Groups of entries that are told alike. */
-export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'install' | 'measure' | 'place'
+export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'payment' | 'install' | 'measure' | 'place'
 
 const FAMILIES: Record<string, Family> = {
   media: 'photo', message: 'mail', chat: 'chat', call: 'call', post: 'post', note: 'note', event: 'event', task: 'task', workout: 'workout', sleep: 'sleep', watch: 'watch',
-  web_visit: 'web', search: 'web', app_use: 'web', purchase: 'purchase', install: 'install', measure: 'measure',
+  web_visit: 'web', search: 'web', app_use: 'web', purchase: 'purchase', payment: 'payment', install: 'install', measure: 'measure',
 }
 
 /** An entry of a day's list. With `chat`, it is the first of its conversation on that day, and stands for them all. */
@@ -60,6 +60,9 @@ const FEW_ROWS = 12
 /** So many subjects need no heading. */
 const FEW_MAILS = 8
 
+/** So many payments show their amounts without being unfolded. */
+const FEW_PAYMENTS = 8
+
 /** Whether a day, given as the entries of each of its parts, has few rows. */
 export const isRoomy = (parts: Entry[][]): boolean => parts.reduce((rows, entries) => rows + 1 + rowsOf(entries).length, 0) <= FEW_ROWS
 
@@ -81,6 +84,7 @@ export const nameOf = (person: string): string => person.replace(/ *<[^<>]*>$/, 
 
 function mostUnfolded(family: Family, roomy: boolean): number {
   if (family === 'chat' || family === 'call') return Infinity
+  if (family === 'payment') return FEW_PAYMENTS
   return family === 'photo' ? 1 : roomy && (family === 'mail' || family === 'place') ? FEW_MAILS : FEW
 }
 

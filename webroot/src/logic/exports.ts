@@ -24,6 +24,7 @@ export const EXPORTS = {
   web_visit: TABLES,
   search: TABLES,
   purchase: TABLES,
+  payment: TABLES,
   items: ['csv', 'geojson', 'ndjson', 'parquet'],
 } as const
 export type Export = keyof typeof EXPORTS

@@ -32,13 +32,13 @@ describe.each(['en', 'de'])('in the language %s', (language) => {
   })
   afterAll(() => speak('en').then(() => void vi.unstubAllGlobals()))
 
-  test.each(['media', 'message', 'chat', 'call', 'post', 'document', 'note', 'event', 'task', 'contact', 'workout', 'sleep', 'watch', 'app_use', 'purchase', 'install', 'measure'])(
+  test.each(['media', 'message', 'chat', 'call', 'post', 'document', 'note', 'event', 'task', 'contact', 'workout', 'sleep', 'watch', 'app_use', 'purchase', 'payment', 'install', 'measure'])(
     'Add data and search have one name for %s',
     (code) => expect(listRecords({ [code]: 2 }).map(({ name }) => name)).toEqual([kindTitle(code)]),
   )
 
   test('a kind of data has the name of its main records', () => {
-    const main = { photos: 'media', mail: 'message', posts: 'post', appointments: 'event', contacts: 'contact', documents: 'document', notes: 'note', music: 'listening', films: 'films' }
+    const main = { photos: 'media', mail: 'message', posts: 'post', money: 'payment', appointments: 'event', contacts: 'contact', documents: 'document', notes: 'note', music: 'listening', films: 'films' }
     expect(Object.keys(main).map(kindName)).toEqual(Object.values(main).map(kindTitle))
   })
 
@@ -51,7 +51,7 @@ describe.each(['en', 'de'])('in the language %s', (language) => {
   })
 
   test('the export and the page of a person use these names', () => {
-    const exports = ['contacts', 'mail', 'posts', 'workout', 'watch', 'web_visit', 'search', 'purchase'] as const
+    const exports = ['contacts', 'mail', 'posts', 'workout', 'watch', 'web_visit', 'search', 'purchase', 'payment'] as const
     expect(exports.map((kind) => w.settings.exports[kind])).toEqual(exports.map(kindTitle))
     for (const [code, say] of Object.entries(w.people.counts)) expect(say(2)).toBe(describeRecords({ [code]: 2 }))
   })

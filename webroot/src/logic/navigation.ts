@@ -36,7 +36,7 @@ export function listMainEntries({ summary, hasTimeline, hasYears, hasDevices, to
     { name: 'travel', routes: offer({ places: hasTimeline, trips: hasTimeline, countries: hasTimeline, geofences: isTracked }) },
     { name: 'photos', routes: offer({ photos: kinds.includes('media') }) },
     { name: 'people', routes: offer({ people: kinds.includes('contact') || hasMail || hasChats(summary), mail: hasMail, chats: hasChats(summary), family: isTracked }) },
-    { name: 'library', routes: [...offer({ years: hasYears, memories: hasYears, vitals: kinds.some((kind) => HEALTH.test(kind)), documents: kinds.includes('document') || hasMail }), ...browsed] },
+    { name: 'library', routes: [...offer({ years: hasYears, memories: hasYears, vitals: kinds.some((kind) => HEALTH.test(kind)), documents: kinds.includes('document') || hasMail, payments: kinds.includes('payment') }), ...browsed] },
   ]
   return entries.filter(({ routes }) => routes.length)
 }

@@ -17,7 +17,7 @@ export interface LocalResults {
 
 export const NO_LOCAL_RESULTS: LocalResults = { rows: [], days: [] }
 
-const PAGES: Page[] = ['life', 'map', 'places', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'years', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'add', 'devices', 'settings', 'status', 'about']
+const PAGES: Page[] = ['life', 'map', 'places', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'years', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'payments', 'add', 'devices', 'settings', 'status', 'about']
 
 /** An excluded word or a filter such as `in:`, which only the server understands. */
 const OPERATOR = /(^|\s)(-\S|(kind|in|trip|from|before|after|subject|label|has):)/i

@@ -7,7 +7,7 @@ const BRANDS: Record<string, string> = {
   'google.pay': 'Google Pay', 'google.places': 'Google Maps', 'google.play': 'Google Play', 'google.tasks': 'Google Tasks',
   'google.youtube': 'YouTube', 'google.youtube.comments': 'YouTube', 'apple.health': 'Apple Health', 'samsung.health': 'Samsung Health', 'samsung.health.series': 'Samsung Health',
   dawarich: 'Dawarich', evernote: 'Evernote', outlook: 'Outlook', 'google.chat': 'Google Chat', 'google.voice': 'Google Voice',
-  homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', polarsteps: 'Polarsteps', strava: 'Strava', swarm: 'Swarm',
+  homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', paypal: 'PayPal', polarsteps: 'Polarsteps', revolut: 'Revolut', strava: 'Strava', swarm: 'Swarm',
   imessage: 'iMessage', instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
   spotify: 'Spotify', 'spotify.account': 'Spotify', lastfm: 'Last.fm', 'lastfm.minutes': 'Last.fm', listenbrainz: 'ListenBrainz', netflix: 'Netflix', 'netflix.history': 'Netflix',
   x: 'X (Twitter)', 'x.likes': 'X (Twitter)', 'x.messages': 'X', facebook: 'Facebook', firefox: 'Firefox', safari: 'Safari', fitbit: 'Fitbit',

@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['today', 'life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'browse', 'search', 'add', 'sources', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
+const PAGES = ['today', 'life', 'map', 'day', 'places', 'place', 'countries', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'payments', 'browse', 'search', 'add', 'sources', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The pages that only the administrator may open, besides the status page that links to them. */
@@ -94,7 +94,7 @@ function parseSearch(q: URLSearchParams): SearchOptions | undefined {
   return given.length ? (Object.fromEntries(given) as SearchOptions) : undefined
 }
 
-const WITH_OPTIONS: Page[] = ['photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'browse', 'add']
+const WITH_OPTIONS: Page[] = ['photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'payments', 'browse', 'add']
 
 const OLD_NAMES: Record<string, Page> = { import: 'add', health: 'status' }
 

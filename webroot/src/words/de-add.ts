@@ -1,5 +1,6 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 import { archiveGuides } from './de-guides-archives'
+import { paymentGuides } from './de-payments'
 import { translateNote } from './de-import-notes'
 
 const files = (n: number): string => plural(n, 'Datei', 'Dateien')
@@ -57,6 +58,7 @@ export const add: typeof import('./en-add').add = {
       about: 'Dauert bei Gmail einige Stunden, sonst Minuten. Jede E-Mail erscheint an dem Tag, an dem sie gesendet wurde.',
     },
     ...archiveGuides,
+    ...paymentGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Öffne einen Chat und tippe auf ⋮ › Mehr › *Chat exportieren*.', 'Wähle *Medien hinzufügen* oder *Ohne Medien* und speichere die Datei.', 'Ziehe die ZIP- oder Textdatei hierher, ohne sie zu entpacken oder umzubenennen.'],
@@ -306,6 +308,7 @@ export const add: typeof import('./en-add').add = {
     contacts: { name: 'Kontakte', within: 'Kontakte', about: 'Adressbücher' },
     web: { name: 'Webverlauf', within: 'Webverlauf', about: 'Seiten, Suchen, Videos, Musik und Käufe' },
     documents: { name: 'Dokumente', within: 'Dokumente', about: 'Notizen, PDFs, Office- und Textdateien' },
+    money: { name: 'Zahlungen', within: 'Zahlungen', about: 'Kontoauszüge, Kartenabrechnungen, PayPal und Revolut' },
     music: { name: 'Musik', within: 'Musik', about: 'Musik, Podcasts und Hörbücher' },
     films: { name: 'Filme und Videos', within: 'Filme und Videos', about: 'Was du angesehen hast' },
     notes: { name: 'Notizen', within: 'Notizen', about: 'Importierte Notizen' },

@@ -4,7 +4,7 @@ import { count, plural } from './format'
 export const coverage: typeof en = {
   names: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.account': 'Google-Konto', 'apple.notes': 'Apple Notizen',
-    tracks: 'GPS-Tracks', csv: 'CSV-Dateien', meta: 'Chats aus Messenger und Instagram',
+    bank: 'Kontoauszüge', tracks: 'GPS-Tracks', csv: 'CSV-Dateien', meta: 'Chats aus Messenger und Instagram',
   },
   title: (old, all) => (old ? `*${count(old)}* von ${plural(all, 'Quelle', 'Quellen')} ${old === 1 ? 'braucht' : 'brauchen'} neue Daten.` : '*Keine Quelle* braucht neue Daten.'),
   empty: 'Es wurde noch nichts importiert.',

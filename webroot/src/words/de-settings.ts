@@ -206,6 +206,7 @@ export const settings: typeof import('./en-settings').settings = {
     web_visit: 'Webseiten',
     search: 'Suchanfragen',
     purchase: 'Käufe',
+    payment: 'Zahlungen',
     items: 'Alles außer Punkten und Messwerten',
   },
   formats: {

@@ -20,6 +20,7 @@ import { connections } from './de-connections'
 import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
+import { payments } from './de-payments'
 import { people } from './de-people'
 import { ask } from './de-ask'
 import { periods } from './de-periods'
@@ -98,7 +99,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', countries: 'Tage pro Land', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    sources: 'Quellen', today: 'Heute', geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mails', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', browse: 'Stöbern', documents: 'Dokumente',
+    sources: 'Quellen', today: 'Heute', geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mails', chats: 'Chats', people: 'Personen', vitals: 'Gesundheit', browse: 'Stöbern', documents: 'Dokumente', payments: 'Zahlungen',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   },
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
@@ -222,7 +223,7 @@ export const de: Words = {
 
   sources: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.photos': 'Google Fotos', 'google.settings': 'Google-Konto', 'google.access': 'Google-Konto',
-    'apple.notes': 'Apple Notizen', 'icloud.photos': 'iCloud-Fotos',
+    bank: 'Kontoauszug', 'apple.notes': 'Apple Notizen', 'icloud.photos': 'iCloud-Fotos',
     gpx: 'GPS-Tracks', kml: 'GPS-Tracks', tcx: 'GPS-Tracks', nmea: 'GPS-Tracks', geojson: 'GPS-Tracks', fit: 'Fitnessgerät',
     csv: 'CSV-Datei', media: 'Fotodatei', xmp: 'XMP-Begleitdatei', lake: 'Hier geschrieben', document: 'Dokument', mail: 'E-Mail', meta: 'Messenger oder Instagram', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
   },
@@ -405,6 +406,7 @@ export const de: Words = {
   mail,
   chats,
   documents,
+  payments,
   placeNames,
   lifeEdits,
   answers,

@@ -1,5 +1,6 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 import { archiveGuides } from './en-guides-archives'
+import { paymentGuides } from './en-payments'
 
 const is = (n: number): string => (n === 1 ? 'is' : 'are')
 
@@ -50,6 +51,7 @@ export const add = {
       about: 'Takes a few hours for Gmail and minutes otherwise. Each email appears on the day it was sent.',
     },
     ...archiveGuides,
+    ...paymentGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Open a chat and tap ⋮ › More › *Export chat*.', 'Choose *Include media* or *Without media* and save the file.', 'Drop the ZIP or text file here without extracting or renaming it.'],
@@ -310,6 +312,7 @@ export const add = {
     contacts: { name: 'Contacts', within: 'contacts', about: 'Address books' },
     web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes, PDFs, office and text files' },
+    money: { name: 'Payments', within: 'payments', about: 'Bank and card statements, PayPal and Revolut' },
     music: { name: 'Music', within: 'music', about: 'Music, podcasts and audiobooks' },
     films: { name: 'Films and videos', within: 'films and videos', about: 'What you have watched' },
     notes: { name: 'Notes', within: 'notes', about: 'Imported notes' },

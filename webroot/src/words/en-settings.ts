@@ -208,6 +208,7 @@ export const settings = {
     web_visit: 'Web pages',
     search: 'Searches',
     purchase: 'Purchases',
+    payment: 'Payments',
     items: 'All records except points and measurements',
   },
   formats: {

@@ -20,6 +20,7 @@ import { connections } from './en-connections'
 import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
+import { payments } from './en-payments'
 import { people } from './en-people'
 import { ask } from './en-ask'
 import { periods } from './en-periods'
@@ -91,7 +92,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', countries: 'Days per country', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    sources: 'Sources', today: 'Today', geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Emails', chats: 'Chats', people: 'People', vitals: 'Health', browse: 'Browse', documents: 'Documents',
+    sources: 'Sources', today: 'Today', geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Emails', chats: 'Chats', people: 'People', vitals: 'Health', browse: 'Browse', documents: 'Documents', payments: 'Payments',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   },
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
@@ -218,7 +219,7 @@ export const en = {
   /** Names of sources that differ between languages, see logic/sources.ts. */
   sources: {
     'google.timeline': 'Google Timeline', 'google.activity': 'Google My Activity', 'google.photos': 'Google Photos', 'google.settings': 'Google Account', 'google.access': 'Google Account',
-    'apple.notes': 'Apple Notes', 'icloud.photos': 'iCloud Photos',
+    bank: 'Bank statement', 'apple.notes': 'Apple Notes', 'icloud.photos': 'iCloud Photos',
     gpx: 'GPS tracks', kml: 'GPS tracks', tcx: 'GPS tracks', nmea: 'GPS tracks', geojson: 'GPS tracks', fit: 'Fitness device',
     csv: 'CSV file', media: 'Photo file', xmp: 'XMP sidecar', lake: 'Written here', document: 'Document', mail: 'Email', meta: 'Messenger or Instagram', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
   } as Record<string, string>,
@@ -402,6 +403,7 @@ export const en = {
   mail,
   chats,
   documents,
+  payments,
   placeNames,
   lifeEdits,
   answers,
