@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.transform;
 
 import datapunk.lake.bus.ingest.IngestApi.TextRange;
+import datapunk.lake.model.MaskedNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +10,8 @@ import java.util.List;
 final class Masks {
     private static final String MASK = "•••";
 
-    private record Part(int from, int to, String mask) {}
+    /** @param shown where the end begins that the mask repeats */
+    private record Part(int from, int shown, int to, String mask) {}
 
     private final List<Part> parts = new ArrayList<>(0);
 
@@ -24,18 +26,29 @@ final class Masks {
 
     /** Replaces a part. @return its end */
     int add(int from, int to) {
-        parts.add(new Part(from, to, MASK));
+        parts.add(new Part(from, to, to, MASK));
+        return to;
+    }
+
+    /** Replaces the number of an account by its {@link MaskedNumber}. @return its end */
+    int addAccount(String in, int from, int to) {
+        String masked = MaskedNumber.of(in.substring(from, to));
+        int shown = to;
+        for (int left = masked.length() - MASK.length(); left > 0; shown--) {
+            left -= Character.isLetterOrDigit(in.charAt(shown - 1)) ? 1 : 0;
+        }
+        parts.add(new Part(from, shown, to, masked));
         return to;
     }
 
     /** Replaces a number in JSON, which becomes a text. */
     void addNumber(int from, int to) {
-        parts.add(new Part(from, to, '"' + MASK + '"'));
+        parts.add(new Part(from, to, to, '"' + MASK + '"'));
     }
 
-    /** The parts, in the order in which they were added. */
+    /** What is hidden of the parts, in the order in which they were added. */
     List<TextRange> ranges() {
-        return parts.stream().map(part -> new TextRange(part.from, part.to)).toList();
+        return parts.stream().map(part -> new TextRange(part.from, part.shown)).toList();
     }
 
     /** The text with its parts replaced; the same object when there are none. */

@@ -18,7 +18,7 @@ import java.util.List;
  */
 public final class SecretFilter {
     /** Raised when the rules change, so that the lake offers to read files again. */
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     private final boolean enabled;
     private long masked;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * Rules out secrets in most texts quickly. Every secret has a name, starts like a token, is a card number or
- * stands before the host of an address.
+ * an IBAN, or stands before the host of an address.
  */
 final class SecretHints {
     private static final int MIN_CARD_DIGITS = 14;
@@ -27,7 +27,11 @@ final class SecretHints {
 
     /** Whether a text certainly holds no secret. @param isJson whether it is JSON, in which only strings hold cards */
     static boolean excludeSecrets(String text, boolean isJson) {
-        return !WORDS.occursIn(text) && !hasCard(text, isJson) && !hasLogin(text) && !hasEncodedName(text);
+        return !WORDS.occursIn(text)
+                && !hasCard(text, isJson)
+                && !BankAccount.occursIn(text)
+                && !hasLogin(text)
+                && !hasEncodedName(text);
     }
 
     /** The digits of a card have no letter between them, so from a letter the search jumps by the length of a card. */

@@ -112,6 +112,8 @@ final class SecretJson {
             }
             if (to - from >= SHORTEST && !isIdentifier(from - 1)) {
                 SecretMask.text(in, from, to, masks);
+            } else if (to - from >= SHORTEST) {
+                BankAccount.mask(in, from, to, masks);
             }
         }
     }

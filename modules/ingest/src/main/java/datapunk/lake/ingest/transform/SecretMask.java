@@ -3,8 +3,8 @@ package datapunk.lake.ingest.transform;
 import datapunk.lake.ingest.transform.SecretNames.Secret;
 
 /**
- * Replaces passwords, tokens, cookies, keys and numbers of cards in a text by {@code •••}, and leaves everything else. A
- * secret is known by its name ({@code password: …}, {@code ?token=…}), by its form ({@code ghp_…}) or by its check digit. It
+ * Replaces passwords, tokens, cookies, keys and numbers of cards in a text by {@code •••}, and IBANs by {@code
+ * •••6890}. A secret is known by its name ({@code password: …}, {@code ?token=…}), by its form ({@code ghp_…}) or by its check digit. It
  * takes one pass, which looks closer only where a word begins and at each {@code :} and {@code =}.
  */
 final class SecretMask {
@@ -111,7 +111,7 @@ final class SecretMask {
             } else if (c == ':' || c == '=' || c == '>') {
                 next = sign(c, i);
             } else if (c == '?' || c == '/' && i > begin && Character.isLetter(in.charAt(i - 1))) {
-                next = SecretAddress.maskRest(in, i, end, masks);
+                next = maskNumbers(i, SecretAddress.maskRest(in, i, end, masks), true);
             } else if (c <= ' ') {
                 chunk = i + 1;
             } else if (c == '-') {
@@ -127,12 +127,31 @@ final class SecretMask {
             return at;
         }
         if (c == ':' && (in.startsWith("//", at + 1) || in.startsWith("\\/\\/", at + 1))) {
-            return SecretAddress.mask(in, at + (in.charAt(at + 1) == '/' ? 3 : 5), end, masks);
+            int host = at + (in.charAt(at + 1) == '/' ? 3 : 5);
+            return maskNumbers(at, SecretAddress.mask(in, host, end, masks), false);
         }
         if (c == ':' && at - begin >= 4 && in.startsWith("WIFI", at - 4)) {
             return network(at);
         }
         return c == '>' && !isTag(at) ? at : assigned(at);
+    }
+
+    /**
+     * Masks the IBANs in what was taken for an address. @return the end of the address, or of a number that goes beyond it
+     *
+     * @param mayBeRow whether it may be the rest of a table's row, as in {@code ACME/Rent;4111111111111111}
+     */
+    private int maskNumbers(int from, int to, boolean mayBeRow) {
+        int at = from + 1;
+        while (at < to) {
+            char before = in.charAt(at - 1);
+            int next = Character.isLetterOrDigit(before) ? at : BankAccount.mask(in, at, end, masks);
+            if (next == at && mayBeRow && (before == ',' || before == ';' || before == '|')) {
+                next = card(at);
+            }
+            at = Math.max(next, at + 1);
+        }
+        return to > from ? Math.max(at, to) : to;
     }
 
     /** Whether an element begins before this sign, and not ends. */
@@ -161,12 +180,9 @@ final class SecretMask {
     }
 
     private int word(int from) {
+        int account = BankAccount.mask(in, from, end, masks);
         char first = in.charAt(from);
-        if (first < LOOKED_AT.length && !LOOKED_AT[first]) {
-            return from;
-        }
-        int account = BankAccount.end(in, from, end);
-        if (account > from) {
+        if (account > from || first < LOOKED_AT.length && !LOOKED_AT[first]) {
             return account;
         }
         int to = SecretTokens.end(in, from, end);

@@ -87,7 +87,7 @@ class OrdinaryTextTest {
         var random = new Random(6);
         for (int i = 0; i < 2000; i++) {
             String digits = String.format(Locale.ROOT, "%016d", random.nextLong(10_000_000_000_000_000L));
-            assertMasked("Your order " + digits + " has shipped\nSendungsnummer: " + digits + "\nIBAN AT12 "
+            assertMasked("Your order " + digits + " has shipped\nSendungsnummer: " + digits + "\nIBAN DE12 "
                     + digits.replaceAll("(.{4})", "$1 "));
         }
     }

@@ -142,6 +142,37 @@ class SecretMaskTest {
     }
 
     @Test
+    void anIbanKeepsItsLastFourCharacters() {
+        assertText("IBAN: •••3000, BIC COBADEFF", "IBAN: DE89 3704 0044 0532 0130 00, BIC COBADEFF");
+        assertText("•••7947", "NO9386011117947");
+        assertText("to •••2606 12,50", "to FR14 2004 1010 0505 0001 3M02 606 12,50");
+        assertText("•••3000 2024", "de89\u00a03704\u00a00044\n0532-0130-00 2024");
+        assertText("IBAN•••4300BIC", "IBANNL91ABNA0417164300BIC");
+        assertText("/IBAN/•••4300/NAME/Ida", "/IBAN/NL91ABNA0417164300/NAME/Ida");
+        assertText("SEPA/•••4300/Rent?•••6819", "SEPA/NL91ABNA0417164300/Rent?GB29NWBK60161331926819");
+        assertText("https://pay.example/?to=•••4300&n=1", "https://pay.example/?to=NL91ABNA0417164300&n=1");
+        assertJson(
+                "{'note':'to\\n•••4300','accountId':'•••6819'}",
+                "{'note':'to\\nNL91ABNA0417164300','accountId':'GB29NWBK60161331926819'}");
+    }
+
+    @Test
+    void whatOnlyResemblesAnIbanIsLeft() {
+        assertLeft("DE88 3704 0044 0532 0130 00");
+        assertLeft("DE893704004405320130001");
+        assertLeft("XDE89370400440532013000");
+        assertLeft("DE98ZZZ09999999999");
+    }
+
+    @Test
+    void aStatementThatStaysADocumentKeepsNoNumberOfAnAccountOrCard() {
+        assertText(
+                "Dato;Tekst;Beløb\n03.04.2024;Husleje •••6243;-650,00\n04.04.2024;\"•••\";Bar/Café;•••;•••3000\n",
+                "Dato;Tekst;Beløb\n03.04.2024;Husleje DK5000400440116243;-650,00\n"
+                        + "04.04.2024;\"4111 1111 1111 1111\";Bar/Café;5555555555554444;DE89370400440532013000\n");
+    }
+
+    @Test
     void jsonStaysValid() {
         assertJson("{'a':1,'password':'•••','b':2}", "{'a':1,'password':'x\\'y','b':2}");
         assertJson("{'wifiPassword':'•••','pin':'•••','b':2}", "{'wifiPassword':12345,'pin':1234,'b':2}");
