@@ -20,7 +20,8 @@ final class StyleRules {
     private static final int METHOD_LINES = 60;
     private static final int CONSTRUCTOR_ARGUMENTS = 5;
     private static final Set<String> BROAD = Set.of("Exception", "Throwable", "RuntimeException", "Error");
-    private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
+    /** As a whole string, the last marker is the code of ISO 4217 for "no currency". */
+    private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?!(?<=\"X{3})\")");
 
     /** Classes that may catch every exception, and why. */
     private static final Map<String, String> MAY_CATCH_ALL = Map.ofEntries(

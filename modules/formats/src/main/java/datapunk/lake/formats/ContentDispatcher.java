@@ -28,7 +28,6 @@ final class ContentDispatcher {
     /** Control characters, and what ends the path of a whole folder. */
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
 
-    private static final Pattern TABLE = Pattern.compile("(?i)\\.([ct]sv|xlsx)$");
     private static final Set<String> MEDIA_FORMATS = Set.of("photo", "video", "sound", "xmp-sidecar");
     private static final Outcome SKIPPED = new Outcome.Skipped();
     private final FormatReaders readers;
@@ -36,6 +35,7 @@ final class ContentDispatcher {
     private final UnpackGuard guard;
     private final TemporaryFolders temporary;
     private final SteadyFile outer;
+    private final StatementTables statements;
     private Optional<FormatReader> lastReader = Optional.empty();
 
     ContentDispatcher(
@@ -49,6 +49,7 @@ final class ContentDispatcher {
         this.readers = readers;
         this.visitor = visitor;
         this.guard = guard;
+        this.statements = new StatementTables(readers, visitor);
     }
 
     /** Passes on one content, which is at its first byte. @param size size in bytes, or -1 when unknown */
@@ -97,7 +98,8 @@ final class ContentDispatcher {
 
     private void readPlain(String path, long size, PeekableInputStream in, ArchiveLevel level) {
         ContentHead head = in.head().named(path);
-        Optional<FormatReader> found = readers.find(head, lastReader)
+        Optional<FormatReader> found = statements
+                .chooseReader(readers.find(head, lastReader), path, head, level)
                 .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
                 .or(() -> level.isAmongOthers() ? readers.lastResort() : readers.findLastResort(head));
         if (found.isEmpty()) {
@@ -133,6 +135,7 @@ final class ContentDispatcher {
             Optional<Sink> begun = folder.get().begin(inside);
             if (reader.isLastResort() && begun.isPresent()) {
                 readers.wrongExport(in.head()).ifPresent(begun.get()::assumed);
+                statements.propose(reader, path, in.head(), begun.get());
                 if (visitor.isRemovedDocument(path, size, in.head())
                         && readers.find(in.head().named(path), Optional.empty()).isPresent()) {
                     begun.get()
@@ -153,7 +156,8 @@ final class ContentDispatcher {
                 Optional.empty(),
                 Optional.empty());
         Optional<Sink> sink = visitor.enter(info);
-        if (reader.isLastResort() && sink.isPresent() && TABLE.matcher(path).find()) {
+        boolean isStatement = sink.isPresent() && statements.propose(reader, path, in.head(), sink.get());
+        if (reader.isLastResort() && sink.isPresent() && !isStatement && StatementTables.hasTableName(path)) {
             readers.describeMissing(in.head().named(path))
                     .ifPresent(advice -> sink.get().assumed("This table was stored as a document. " + advice));
         }

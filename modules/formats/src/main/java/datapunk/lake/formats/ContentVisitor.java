@@ -1,7 +1,11 @@
 package datapunk.lake.formats;
 
+import datapunk.lake.formats.MappedTableReader.TableOutline;
+import datapunk.lake.formats.StatementOptions.Column;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Receives the contents of a file: the file itself, or each entry when it is an archive. {@link FileWalker} calls it in
@@ -24,6 +28,15 @@ public interface ContentVisitor {
     /** Lets the reader read one file of a content that has been entered. */
     default void read(ContentInfo info, FormatReader reader, Content file, Sink sink) throws IOException {
         reader.read(file, sink);
+    }
+
+    /**
+     * Whether the user has said what the columns of a table mean, so that a {@link MappedTableReader} gets it.
+     *
+     * @param outline describes the table if it has the given columns
+     */
+    default boolean hasMapping(String path, Function<List<Column>, Optional<TableOutline>> outline) {
+        return false;
     }
 
     /** Whether the user has hidden or deleted this file as a document, so that no other reader may get it. */

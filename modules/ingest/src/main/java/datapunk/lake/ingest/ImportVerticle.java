@@ -15,6 +15,7 @@ import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
 import datapunk.lake.bus.ingest.IngestApi.RereadImport;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.ingest.IngestApi.UndoImport;
+import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
@@ -28,6 +29,7 @@ import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.FolderExpander;
+import datapunk.lake.model.ElementNames;
 import datapunk.lake.objects.bucket.Buckets;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -157,10 +159,16 @@ final class ImportVerticle extends VerticleBase {
         String path = reread.options().path().get();
         return bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(reread.owner(), reread.id()))
                 .compose(ledger ->
-                        ledger.files().stream().anyMatch(line -> line.path().equals(path))
+                        ledger.files().stream().anyMatch(line -> line.path().equals(path) || proposes(line, path))
                                 ? open(request)
                                 : Future.failedFuture(invalidOption(
                                         "This import has no file with that path. Use a path from the import report.")));
+    }
+
+    /** The documents of an archive share one line, which names those that may be statements. */
+    private static boolean proposes(Ledger.FileLine line, String path) {
+        return line.elements().keySet().stream()
+                .anyMatch(name -> name.startsWith(ElementNames.POSSIBLE_STATEMENT) && name.endsWith("\n" + path));
     }
 
     private Future<KindsRemoved> removeKinds(RemoveKinds remove) {

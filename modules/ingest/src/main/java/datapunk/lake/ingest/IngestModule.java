@@ -22,6 +22,7 @@ import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
+import datapunk.lake.ingest.statement.StatementVerticle;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.transform.TransformVerticle;
 import datapunk.lake.ingest.transform.Transformer;
@@ -159,6 +160,7 @@ public final class IngestModule implements LakeModule {
                 .compose(_ -> deploy(new ValidateVerticle(bus, validator)))
                 .compose(_ -> deploy(new ImportVerticle(
                         bus, jobs, resumer, rereadable, config.stores().buckets())))
+                .compose(_ -> deploy(new StatementVerticle(bus, source, walkFunction)))
                 .compose(_ -> deploy(new FolderVerticle(bus, config.readers(), config.stores(), FOLDERS_INTERVAL)))
                 .compose(_ -> deploy(new LiveVerticle(
                         bus,

@@ -50,6 +50,7 @@ final class MemoryStore {
     final AtomicInteger ledgerReads = new AtomicInteger();
 
     void answer(Bus bus) {
+        bus.answer(RereadApi.LIST_STATEMENTS, _ -> Future.succeededFuture(new RereadApi.StatementReadings(List.of())));
         bus.answer(RereadApi.FIND_FOLDER, folder -> Future.succeededFuture(new RereadApi.FolderId(folder.id())));
         bus.answer(StoreWriteApi.OPEN_IMPORT, o -> {
             open.put(o.id(), o);

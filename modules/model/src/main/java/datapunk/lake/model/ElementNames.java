@@ -19,7 +19,7 @@ public final class ElementNames {
 
     /** Followed by a hash of its header: a table that was read as a bank statement. */
     public static final String STATEMENT_LAYOUT = "#layout:";
-    /** Followed by a path: a table that may be a bank statement, but was not read as one. */
+    /** Followed by the proposed columns, a line break and a path: a table that may be a bank statement. */
     public static final String POSSIBLE_STATEMENT = "#possible-statement:";
 
     private ElementNames() {}

@@ -5664,9 +5664,13 @@ paths:
         - {name: zone, in: query, schema: {$ref: '#/components/schemas/ReadZone'}}
         - {name: dateOrder, in: query, schema: {$ref: '#/components/schemas/ReadDateOrder'}}
         - {name: encoding, in: query, schema: {$ref: '#/components/schemas/ReadEncoding'}}
+        - {name: columns, in: query, schema: {$ref: '#/components/schemas/ReadColumns'}}
+        - {name: currency, in: query, schema: {$ref: '#/components/schemas/ReadCurrency'}}
+        - {name: account, in: query, schema: {$ref: '#/components/schemas/ReadAccount'}}
+        - {name: decimalMark, in: query, schema: {$ref: '#/components/schemas/ReadDecimalMark'}}
         - name: path
           in: query
-          description: Applies `zone`, `dateOrder` and `encoding` only to the file with this path in the import report.
+          description: Applies the read options only to the file with this path in the import report.
           schema: {type: string}
       responses:
         '202':
@@ -5676,6 +5680,33 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/imports/{id}/statement:
+    parameters:
+      - {$ref: '#/components/parameters/ImportId'}
+    get:
+      tags: [imports]
+      operationId: previewStatement
+      x-access: member
+      summary: Preview a table of an import as a bank statement.
+      description: |
+        Reads the original file with these read options, and stores nothing. Without `columns`, the lake proposes them.
+        To confirm, re-read the import with the same options. Fails with `originals-missing` (409) if the file is gone.
+      parameters:
+        - {name: path, in: query, required: true, description: The path of the table in the import report., schema: {type: string}}
+        - {name: zone, in: query, schema: {$ref: '#/components/schemas/ReadZone'}}
+        - {name: dateOrder, in: query, schema: {$ref: '#/components/schemas/ReadDateOrder'}}
+        - {name: encoding, in: query, schema: {$ref: '#/components/schemas/ReadEncoding'}}
+        - {name: columns, in: query, schema: {$ref: '#/components/schemas/ReadColumns'}}
+        - {name: currency, in: query, schema: {$ref: '#/components/schemas/ReadCurrency'}}
+        - {name: account, in: query, schema: {$ref: '#/components/schemas/ReadAccount'}}
+        - {name: decimalMark, in: query, schema: {$ref: '#/components/schemas/ReadDecimalMark'}}
+      responses:
+        '200':
+          description: The columns and the first five payments.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StatementPreview'}
         default: {$ref: '#/components/responses/Problem'}
   /api/imports/{id}/rejects:
     parameters:
@@ -8893,6 +8924,52 @@ components:
         zone: {$ref: '#/components/schemas/ReadZone'}
         dateOrder: {$ref: '#/components/schemas/ReadDateOrder'}
         encoding: {$ref: '#/components/schemas/ReadEncoding'}
+        columns: {$ref: '#/components/schemas/ReadColumns'}
+        currency: {$ref: '#/components/schemas/ReadCurrency'}
+        account: {$ref: '#/components/schemas/ReadAccount'}
+        decimalMark: {$ref: '#/components/schemas/ReadDecimalMark'}
+    ReadColumns:
+      type: string
+      description: |
+        Reads a table as a bank statement with these columns, such as `booked=Date;amount=Amount;text=Description`, or
+        `auto`. The options of a statement are remembered for later files with the same header.
+    ReadCurrency:
+      type: string
+      description: The ISO 4217 code for a statement that names no currency, or `auto`.
+    ReadAccount:
+      type: string
+      description: The name or last four digits of the account, for a statement that names none, or `auto`.
+    ReadDecimalMark:
+      type: string
+      description: 'The decimal mark of a statement''s amounts: `point`, `comma` or `auto`.'
+    StatementPreview:
+      type: object
+      required: [columns, rows, payments, rejected, notes]
+      properties:
+        columns:
+          type: array
+          items:
+            type: object
+            required: [name, role]
+            properties:
+              name: {type: string, description: 'Its header, or its number as in `#3`.'}
+              role: {type: [string, 'null'], description: Its role in the option `columns`.}
+        rows:
+          type: array
+          items:
+            type: object
+            required: [counterparty, purpose, bookedOn, amount, currency, status, account]
+            properties:
+              counterparty: {type: string}
+              purpose: {type: string}
+              bookedOn: {type: string}
+              amount: {type: string}
+              currency: {type: string}
+              status: {type: string, enum: [booked, pending]}
+              account: {type: string}
+        payments: {type: integer, description: How many payments the whole table would give.}
+        rejected: {type: integer, description: How many of its rows would be rejected.}
+        notes: {type: array, description: What the reader would assume., items: {type: string}}
     ReadZone:
       type: string
       description: |
@@ -9260,6 +9337,15 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
+        possibleStatements:
+          type: array
+          description: The tables that may be bank statements but were not read as such, at most 50 for each archive. Present only if there are any and the import is done.
+          items:
+            type: object
+            required: [path, columns]
+            properties:
+              path: {type: string}
+              columns: {type: string, description: A proposal for the read option `columns`.}
         unrecognised:
           type: array
           description: The archives and folders in which most structured data became plain documents. Present only if there are any and the import is done.
@@ -9323,7 +9409,7 @@ components:
           description: Number of masked secrets, or null if they were not counted.
         options:
           type: object
-          description: The read options that apply to this format (`zone`, `dateOrder`, `encoding`), each with its value or `auto`.
+          description: The read options that apply to this format (such as `zone` or `columns`), each with its value or `auto`.
           additionalProperties: {type: string}
         readAgain:
           type: [string, 'null']

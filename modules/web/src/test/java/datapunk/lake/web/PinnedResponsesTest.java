@@ -14,6 +14,7 @@ import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.FolderApi;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.ingest.StatementApi;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.FaceApi;
 import datapunk.lake.bus.media.MediaApi;
@@ -97,6 +98,7 @@ class PinnedResponsesTest {
             RemovalApi.class,
             SearchApi.class,
             SessionApi.class,
+            StatementApi.class,
             StoreApi.class,
             WebhookApi.class,
             SourceApi.class,

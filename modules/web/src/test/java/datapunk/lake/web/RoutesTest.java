@@ -160,7 +160,8 @@ class RoutesTest {
                 "/api/shapes|bbox,polygon,from,to,kind,limit,after,order",
                 "/api/histogram|by,from,to",
                 "/api/cache/why|path",
-                "/api/imports/{id}/rejects|path,offset,limit"
+                "/api/imports/{id}/rejects|path,offset,limit",
+                "/api/imports/{id}/statement|path,zone,dateOrder,encoding,columns,currency,account,decimalMark"
             })
     void everyParameterThatIsReadIsDescribed(String path, String names) {
         assertEquals(Set.of(names.split(",")), OpenApiDocument.parameters(path, "get", "query"));

@@ -158,6 +158,7 @@ final class Life {
                 "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.addWebActivity();
         life.add("account-statement.csv", STATEMENT);
+        life.add("spending.csv", "Date,Description,Amount\n2019-04-02,Kiosk of {word},-2.50\n");
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         if (member.get("lastTopic").equals("tasks")) {
             life.add("tasks.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:3\nSUMMARY:Sweep\nEND:VTODO\nEND:VCALENDAR\n");

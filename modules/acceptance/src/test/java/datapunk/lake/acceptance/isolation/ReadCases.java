@@ -143,6 +143,7 @@ final class ReadCases {
             GET /api/imports/rereadable | {import}
             GET /api/imports/{import} | {word}
             GET /api/imports/{import}/rejects | {word}
+            GET /api/imports/{import}/statement?path={word}.zip!/spending.csv | Kiosk of {word}
             GET /api/imports/{import}/kinds/{kind=places} | 'fix':
             GET /api/kinds/{kind=places} | 'fix':{points},
             GET /api/live/devices | {word}

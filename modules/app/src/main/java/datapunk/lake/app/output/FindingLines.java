@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -8,7 +9,7 @@ import java.util.List;
 /** The warnings at the top of an import's report, and the comparison with the archive's own counts. */
 final class FindingLines {
     /** The fields of a report that hold them. */
-    static final List<String> FIELDS = List.of("unrecognised", "declared");
+    static final List<String> FIELDS = List.of("unrecognised", "possibleStatements", "declared");
 
     private FindingLines() {}
 
@@ -26,6 +27,15 @@ final class FindingLines {
                 lines.addAll(TextFormat.wrap(
                         file.getString("path") + " (" + TextFormat.bytes(file.getLong("bytes")) + ")", "    ", width));
             }
+        }
+        for (JsonObject table : list(report, "possibleStatements")) {
+            String path = table.getString("path");
+            lines.addAll(TextFormat.wrap(
+                    path + " may be a bank statement. To read it as payments, check these columns and run:",
+                    "  ",
+                    width));
+            lines.add("    " + CommandName.with("reread " + report.getString("id")) + " --file "
+                    + CommandName.quoted(path) + " --columns " + CommandName.quoted(table.getString("columns")));
         }
         List<String> matching = new ArrayList<>();
         for (JsonObject count : list(report, "declared")) {

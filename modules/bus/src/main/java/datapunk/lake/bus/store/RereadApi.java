@@ -26,7 +26,38 @@ public final class RereadApi {
     /** The ID under which the same files of a folder were read before. */
     public static final Call<FindFolder, FolderId> FIND_FOLDER = new Call<>("store.readings.folder", SHORT);
 
+    /** The tables that were read as bank statements, with their read options. */
+    public static final Call<ListStatements, StatementReadings> LIST_STATEMENTS =
+            new Call<>("store.readings.statements", SHORT);
+
+    /** The files that an import was given. There are none if it is unknown. */
+    public static final Call<StoreApi.ReadImport, ImportInputs> LIST_INPUTS = new Call<>("store.import.inputs", SHORT);
+
     private RereadApi() {}
+
+    /** Asks for the readings of an account's tables. */
+    public record ListStatements(Owner owner) implements BusMessage {}
+
+    /** These readings, the newest first. */
+    public record StatementReadings(List<StatementReading> readings) implements BusMessage {
+        public StatementReadings {
+            readings = List.copyOf(readings);
+        }
+    }
+
+    /** How one table was read. @param layout a hash of its headers, or empty if it has none */
+    public record StatementReading(UUID content, String layout, Map<String, String> options) {
+        public StatementReading {
+            options = Map.copyOf(options);
+        }
+    }
+
+    /** The files of an import. */
+    public record ImportInputs(List<InputPath> inputs) implements BusMessage {
+        public ImportInputs {
+            inputs = List.copyOf(inputs);
+        }
+    }
 
     /**
      * Describes the files of one format in a folder that is imported by path.

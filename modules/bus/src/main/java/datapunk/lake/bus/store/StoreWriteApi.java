@@ -262,6 +262,11 @@ public final class StoreWriteApi {
         public FileOptions {
             values = Map.copyOf(values);
         }
+
+        /** Returns the values that are meant for a file. */
+        public Map<String, String> findValues(String file) {
+            return path.map(file::equals).orElse(true) ? values : Map.of();
+        }
     }
 
     /**
@@ -271,13 +276,14 @@ public final class StoreWriteApi {
      *     earlier reading
      * @param masking version of the rules for masking secrets, or {@link #UNMASKED}
      * @param oldestCorrect readings by older versions of the reader are replaced even if they have more records
+     * @param anew whether no earlier reading is enough, because other readers may have taken some of the content's files
      */
-    public record ReadSettings(Map<String, String> options, int masking, int oldestCorrect) {
+    public record ReadSettings(Map<String, String> options, int masking, int oldestCorrect, boolean anew) {
         /** Secrets are not masked. */
         public static final int UNMASKED = 0;
 
         /** No options and no masking. */
-        public static final ReadSettings NONE = new ReadSettings(Map.of(), UNMASKED, 1);
+        public static final ReadSettings NONE = new ReadSettings(Map.of(), UNMASKED, 1, false);
 
         public ReadSettings {
             options = Map.copyOf(options);

@@ -79,7 +79,10 @@ public final class SmallFiles {
         var options = new HashMap<>(open.settings().options());
         options.replaceAll((_, value) -> value.isEmpty() ? FileOptions.AUTO : value);
         var settings = new ReadSettings(
-                options, open.settings().masking(), open.settings().oldestCorrect());
+                options,
+                open.settings().masking(),
+                open.settings().oldestCorrect(),
+                open.settings().anew());
         return new OpenFile(
                 open.owner(),
                 open.id(),

@@ -7,11 +7,14 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.MappedTableReader.TableOutline;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.StatementOptions.Column;
 import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.source.InputFile;
+import datapunk.lake.ingest.statement.StatementMappings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -19,10 +22,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +72,9 @@ final class ImportVisitor implements ContentVisitor {
         /** What keeps removed items out of the contents. */
         ImportMarks marks();
 
+        /** What decides how tables are read as statements. */
+        StatementMappings mappings();
+
         /** Returns unless the import was cancelled. @throws Cancellation.CancelledException if it was */
         void throwIfCancelled();
     }
@@ -90,7 +98,7 @@ final class ImportVisitor implements ContentVisitor {
             anyEntered = true;
             return folders.enter(info);
         }
-        UUID content = contentId(info);
+        UUID content = contentId(info.path());
         anyEntered = true;
         if (info.isWholeFolder()) {
             entered.add(info.path());
@@ -119,6 +127,11 @@ final class ImportVisitor implements ContentVisitor {
     }
 
     @Override
+    public boolean hasMapping(String path, Function<List<Column>, Optional<TableOutline>> outline) {
+        return lines.mappings().choose(path, () -> contentId(path), outline);
+    }
+
+    @Override
     public boolean isRemovedDocument(String path, long size, ContentHead head) {
         Set<UUID> removed = lines.marks().readSummary().documents();
         return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
@@ -128,9 +141,9 @@ final class ImportVisitor implements ContentVisitor {
         return ARCHIVES.contains(info.format());
     }
 
-    private UUID contentId(ContentInfo info) {
+    private UUID contentId(String path) {
         try {
-            return file.contentId(info.path());
+            return file.contentId(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
@@ -10,6 +11,7 @@ import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.MappedTableReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.marks.ImportMarks;
@@ -17,6 +19,7 @@ import datapunk.lake.ingest.marks.MarkStore;
 import datapunk.lake.ingest.pipeline.InFlightWindow;
 import datapunk.lake.ingest.reread.EarlierDocuments;
 import datapunk.lake.ingest.sort.ItemSorter;
+import datapunk.lake.ingest.statement.StatementMappings;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.Validator;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -44,6 +48,7 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
     private final Cancellation cancellation;
     private final int readersVersion;
     private final ImportMarks marks;
+    private final StatementMappings mappings;
     /** By path, for the contents that have any. */
     private final Map<String, ReadOptions> options = new HashMap<>();
     /** The user's options that no reader has supported so far. */
@@ -66,6 +71,10 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
         this.request = request;
         this.retrier = retrier;
         this.marks = new ImportMarks(request.owner(), this, new Transformer(context.maskSecrets()));
+        this.mappings = new StatementMappings(
+                request.options(),
+                () -> ask(RereadApi.LIST_STATEMENTS, new RereadApi.ListStatements(request.owner()))
+                        .readings());
     }
 
     /** Opens the next line. @throws ReplacedFileException when another file was there before */
@@ -106,25 +115,39 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
     }
 
     @Override
+    public StatementMappings mappings() {
+        return mappings;
+    }
+
+    @Override
     public <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) {
         return retrier.ask(() -> context.bus().ask(call, question));
     }
 
     private ReadSettings settings(ContentInfo info) {
         Optional<FormatReader> reader = context.readers().named(info.format());
-        boolean meant = request.options().path().map(info.path()::equals).orElse(true);
-        Map<String, String> given = meant ? request.options().values() : Map.of();
+        Map<String, String> asked = request.options().findValues(info.path());
+        Map<String, String> given = isMappedTable(info) ? mappings.getOptions(info.path()) : asked;
         var supported = new HashMap<String, String>();
         for (ReadOptions.Option option : reader.map(FormatReader::options).orElse(Set.of())) {
             supported.put(option.key(), given.getOrDefault(option.key(), ""));
         }
-        if (meant) {
-            unused.removeAll(supported.keySet());
-        }
+        unused.removeIf(key -> asked.containsKey(key) && Objects.equals(asked.get(key), supported.get(key)));
+        boolean holdsDocuments = ImportVisitor.isArchive(info)
+                || (info.isWholeFolder()
+                        && reader.filter(FormatReader::isLastResort).isPresent());
         return new ReadSettings(
                 supported,
                 SecretFilter.version(context.maskSecrets()),
-                reader.map(FormatReader::oldestCorrectVersion).orElse(1));
+                reader.map(FormatReader::oldestCorrectVersion).orElse(1),
+                holdsDocuments && mappings.mayTakeDocuments(request.reread().isPresent()));
+    }
+
+    private boolean isMappedTable(ContentInfo info) {
+        return context.readers()
+                .named(info.format())
+                .filter(MappedTableReader.class::isInstance)
+                .isPresent();
     }
 
     @Override
@@ -136,7 +159,10 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
     Stream<String> unusedOptions() {
         return Stream.of(ReadOptions.Option.values())
                 .filter(option -> unused.contains(option.key()))
-                .map(option -> option.flag() + " had no effect: it does not apply to the format of these files.");
+                .map(option -> option.flag()
+                        + (option == ReadOptions.Option.COLUMNS
+                                ? " had no effect: none of these files is a table with those columns."
+                                : " had no effect: it does not apply to the format of these files."));
     }
 
     @Override
@@ -148,7 +174,11 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
         var pipelineInput = new PipelineInput(
                 committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
         var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
-        return new ContentSink(pipelineInput, retrier, context, origin, request);
+        var sink = new ContentSink(pipelineInput, retrier, context, origin, request);
+        if (isMappedTable(info) && mappings.isInherited(info.path())) {
+            sink.assumed("The options of an earlier file with the same header were used.");
+        }
+        return sink;
     }
 
     @Override

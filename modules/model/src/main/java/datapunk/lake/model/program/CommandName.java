@@ -30,4 +30,10 @@ public final class CommandName {
         }
         return command.contains("/") ? "./lake" : command;
     }
+
+    /** A path or other word, quoted for a POSIX shell where necessary. */
+    public static String quoted(Object word) {
+        String text = word.toString();
+        return text.matches("[\\w./:=+@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
 }

@@ -4,6 +4,8 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReading;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
+import datapunk.lake.bus.store.RereadApi.StatementReading;
+import datapunk.lake.bus.store.RereadApi.StatementReadings;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
@@ -78,7 +80,7 @@ final class Readings {
                     row.getBoolean(13),
                     KindCodes.of(row.getArray(14)),
                     row.getLong(15),
-                    new ReadSettings(StoredJson.options(row.getString(16)), row.getInt(17), row.getInt(18)),
+                    new ReadSettings(StoredJson.options(row.getString(16)), row.getInt(17), row.getInt(18), false),
                     row.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(19)),
                     KindCodes.of(row.getArray(20))));
         });
@@ -94,7 +96,7 @@ final class Readings {
         Set<SelectableKind> without = wishes.without();
         List<Reading> all = of(open.file());
         if (open.reader().isArchive()) {
-            int known = wishes.hasOptions() ? 0 : knownArchive(open, without);
+            int known = wishes.hasOptions() || open.settings().anew() ? 0 : knownArchive(open, without);
             return known == 0
                     ? begin(open, Map.of(), new Start(open.file(), without, 0, 0, 0))
                     : new FileState(0, true, false, entries(open), Map.of());
@@ -106,6 +108,7 @@ final class Readings {
                 .toList();
         for (Reading reading : readings) {
             if (reading.complete()
+                    && !open.settings().anew()
                     && reading.isMaskedAs(masking)
                     && reading.suffices(open.reader(), wishes.acceptFewer())) {
                 begin(open, options, new Start(reading.id(), without, 0, 0, 0));
@@ -264,12 +267,23 @@ final class Readings {
                             row.getObject(3, UUID.class),
                             head == null ? "" : new String(head, StandardCharsets.ISO_8859_1)));
                 });
-        return new OutdatedReadings(found, inputs(found));
+        return new OutdatedReadings(
+                found, inputs(found.stream().map(OutdatedReading::importId).collect(Collectors.toSet())));
     }
 
-    private Map<UUID, List<InputPath>> inputs(List<OutdatedReading> readings) throws SQLException {
+    /** The readings of tables as bank statements, the newest first. */
+    StatementReadings listStatements() throws SQLException {
+        List<StatementReading> found = new ArrayList<>();
+        statements
+                .query("statement_readings", shard)
+                .forEach(row -> found.add(new StatementReading(
+                        row.getObject(1, UUID.class), row.getString(2), StoredJson.options(row.getString(3)))));
+        return new StatementReadings(found);
+    }
+
+    /** The files of imports. */
+    Map<UUID, List<InputPath>> inputs(Set<UUID> imports) throws SQLException {
         Map<UUID, List<InputPath>> inputs = new HashMap<>();
-        Set<UUID> imports = readings.stream().map(OutdatedReading::importId).collect(Collectors.toSet());
         statements
                 .query("outdated_inputs", shard, statements.uuids(imports))
                 .forEach(row -> inputs.put(row.getObject(1, UUID.class), StoredJson.inputs(row.getString(2))));

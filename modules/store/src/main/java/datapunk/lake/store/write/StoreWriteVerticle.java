@@ -101,6 +101,8 @@ public final class StoreWriteVerticle extends VerticleBase {
         answerDeletions(writer.deletions());
         answerFolders(writer.folders());
         answerRead(RereadApi.LIST_OUTDATED, writer::outdated);
+        answerRead(RereadApi.LIST_STATEMENTS, writer::listStatements);
+        answerRead(RereadApi.LIST_INPUTS, writer::listInputs);
         answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
         answer(RereadApi.FIND_FOLDER, writer::findFolder);
         answerOriginals(writer.originals());

@@ -380,6 +380,18 @@ public final class StoreWriter implements AutoCloseable {
         return writeConnections.read(c -> new Readings(c, asked.owner().shard()).outdated(asked));
     }
 
+    /** See {@link RereadApi#LIST_STATEMENTS}. */
+    public RereadApi.StatementReadings listStatements(RereadApi.ListStatements asked) throws SQLException {
+        return writeConnections.read(c -> new Readings(c, asked.owner().shard()).listStatements());
+    }
+
+    /** See {@link RereadApi#LIST_INPUTS}. */
+    public RereadApi.ImportInputs listInputs(StoreApi.ReadImport asked) throws SQLException {
+        return new RereadApi.ImportInputs(writeConnections
+                .read(c -> new Readings(c, asked.owner().shard()).inputs(Set.of(asked.id())))
+                .getOrDefault(asked.id(), List.of()));
+    }
+
     /** See {@link RereadApi#FIND_FOLDER}. */
     public FolderId findFolder(FindFolder folder) throws SQLException {
         long listing = folder.id().getMostSignificantBits();

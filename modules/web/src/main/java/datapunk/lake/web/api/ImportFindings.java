@@ -35,6 +35,10 @@ final class ImportFindings {
         if (!unrecognised.isEmpty()) {
             report.put("unrecognised", new JsonArray(unrecognised));
         }
+        JsonArray statements = StatementJson.listProposals(files);
+        if (!statements.isEmpty()) {
+            report.put("possibleStatements", statements);
+        }
         JsonArray declared = compareCounts(files);
         if (!declared.isEmpty()) {
             report.put("declared", declared);

@@ -71,7 +71,7 @@ sealed interface ImportRequest {
     /** The read options among the values of a request. */
     static Map<String, String> readOptions(Function<String, Optional<String>> valueOf) {
         var options = new HashMap<String, String>();
-        for (String name : List.of("zone", "dateOrder", "encoding")) {
+        for (String name : List.of("zone", "dateOrder", "encoding", "columns", "currency", "account", "decimalMark")) {
             valueOf.apply(name).ifPresent(value -> options.put(name, value));
         }
         return options;

@@ -13,6 +13,7 @@ import datapunk.lake.bus.ingest.IngestApi.RereadImport;
 import datapunk.lake.bus.ingest.IngestApi.ResumeImport;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.ingest.IngestApi.UndoImport;
+import datapunk.lake.bus.ingest.StatementApi;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.ListImports;
@@ -76,6 +77,7 @@ public final class ImportRoutes {
         router.post("/api/imports/:id/resume").handler(this::resume);
         router.post("/api/imports/:id/reread").handler(this::reread);
         router.get("/api/imports/:id/rejects").handler(this::rejects);
+        router.get("/api/imports/:id/statement").handler(this::previewStatement);
     }
 
     private void list(RoutingContext ctx) {
@@ -235,6 +237,15 @@ public final class ImportRoutes {
                 params.integer("offset", 0, 0, Integer.MAX_VALUE),
                 params.integer("limit", 100, 1, 1_000));
         send(ctx, 200, bus.ask(StoreApi.READ_REJECTS, asked).map(RecordJson::write));
+    }
+
+    private void previewStatement(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        String path = params.text("path")
+                .orElseThrow(() -> Params.malformed("path", "must be the path of a table in the import report."));
+        var asked = new StatementApi.PreviewStatement(
+                Caller.of(ctx).owner(), id(ctx), path, ImportRequest.readOptions(params::text));
+        send(ctx, 200, bus.ask(StatementApi.PREVIEW, asked).map(StatementJson::writePreview));
     }
 
     /** The id of an import in the path. */

@@ -2,7 +2,6 @@ package datapunk.lake.app.cli.accounts;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.Terminal;
@@ -64,7 +63,7 @@ final class AccountDeletion {
         }
         String shard = preview.getJsonObject("account").getString("shard");
         out.say("To keep a copy, first run" + (shard == null ? "" : " on the shard " + shard) + ": "
-                + CommandName.with("export --account " + Installation.quoted(name)));
+                + CommandName.with("export --account " + CommandName.quoted(name)));
         if (options.json) {
             System.out.println(preview.copy().put("preview", true).encode());
         }

@@ -1,6 +1,5 @@
 package datapunk.lake.app.cli.accounts;
 
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
@@ -143,7 +142,7 @@ final class AccountPrinter {
     }
 
     private static String enableCommand(JsonObject response) {
-        return CommandName.with("accounts enable " + Installation.quoted(name(response)));
+        return CommandName.with("accounts enable " + CommandName.quoted(name(response)));
     }
 
     private static String name(JsonObject response) {

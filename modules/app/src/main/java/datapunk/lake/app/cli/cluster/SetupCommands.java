@@ -3,7 +3,6 @@ package datapunk.lake.app.cli.cluster;
 import datapunk.lake.app.cli.demo.DemoRegistry;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.cluster.control.NodeChanges;
 import datapunk.lake.cluster.setup.ClusterSetup;
@@ -42,7 +41,7 @@ final class SetupCommands {
             if (!Files.exists(file)) {
                 ClusterSetup.writeExample(file);
                 out.say("Wrote an example to " + file + ". Enter your hosts' addresses, then run: "
-                        + CommandName.with("cluster init " + Installation.quoted(file)));
+                        + CommandName.with("cluster init " + CommandName.quoted(file)));
                 if (options.json) {
                     System.out.println(JsonObject.of("example", file.toString()).encode());
                 }
@@ -137,7 +136,7 @@ final class SetupCommands {
             String address =
                     setup.membership().recorded(name).orElseThrow().host(name).address();
             folders.put(name, setup.hostFolder(name).toString());
-            out.say("  scp -pr " + Installation.quoted(setup.hostFolder(name)) + " " + address + ":lake-host && ssh -t "
+            out.say("  scp -pr " + CommandName.quoted(setup.hostFolder(name)) + " " + address + ":lake-host && ssh -t "
                     + address + " 'sudo sh lake-host/install.sh; rm -r lake-host'");
         }
         if (options.json) {

@@ -63,7 +63,7 @@ public final class RereadCommand implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "PATH",
-            description = "Apply --zone, --date-order and --encoding only to this file, named as in the import report.")
+            description = "Apply read options such as --zone only to this file, named as in the import report.")
     private @Nullable String file;
 
     @Override
@@ -75,11 +75,10 @@ public final class RereadCommand implements Callable<Integer> {
         var readOptions = new HashMap<>(readFlags.values());
         if (all && !readOptions.isEmpty()) {
             throw new UsageException(
-                    "--zone, --date-order and --encoding apply to a single import. Specify its ID instead of"
-                            + " --all.");
+                    "Read options such as --zone apply to a single import. Specify its ID instead of --all.");
         }
         if (file != null && readOptions.isEmpty()) {
-            throw new UsageException("--file requires --zone, --date-order or --encoding.");
+            throw new UsageException("--file requires a read option such as --zone or --columns.");
         }
         readOptions.compute("path", (_, _) -> file);
         Terminal out = options.terminal();

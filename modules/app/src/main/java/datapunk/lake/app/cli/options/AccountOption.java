@@ -42,7 +42,7 @@ public final class AccountOption {
         UnaryOperator<String> completion = hint -> {
             CommandLine suggested = commands.get(hint.split(" ", 2)[0]);
             return suggested != null && suggested.getCommandSpec().findOption(NAME) != null
-                    ? hint + " " + NAME + " " + Installation.quoted(named.get())
+                    ? hint + " " + NAME + " " + CommandName.quoted(named.get())
                     : hint;
         };
         return ScopedValue.where(SELECTED, named.get())

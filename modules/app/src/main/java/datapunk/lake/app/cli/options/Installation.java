@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.options;
 
+import datapunk.lake.model.program.CommandName;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ public record Installation(Path home, Optional<Path> standaloneJar, Path java, M
 
     /** The command that repeats a standalone start. It names Java by its path unless {@code java} is the same one. */
     public Optional<String> standaloneCommand() {
-        return standaloneJar.map(jar -> (javaIsOnPath() ? "java" : quoted(java)) + " -jar " + quoted(jar));
+        return standaloneJar.map(
+                jar -> (javaIsOnPath() ? "java" : CommandName.quoted(java)) + " -jar " + CommandName.quoted(jar));
     }
 
     private boolean javaIsOnPath() {
@@ -47,12 +49,6 @@ public record Installation(Path home, Optional<Path> standaloneJar, Path java, M
         } catch (IOException _) {
             return false;
         }
-    }
-
-    /** A path or other word, quoted for a POSIX shell where necessary. */
-    public static String quoted(Object word) {
-        String text = word.toString();
-        return text.matches("[\\w./:=+@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** Warnings about what a user of the standalone jar may expect in vain. */
@@ -71,7 +67,7 @@ public record Installation(Path home, Optional<Path> standaloneJar, Path java, M
                 && !Files.isDirectory(data.resolve("logs"))
                 && Files.isDirectory(besideJar.resolve("logs"))) {
             notices.add("Using " + data + ", because the data folder is relative to the working directory. To use the"
-                    + " lake beside the jar, set LAKE_DATA=" + quoted(besideJar));
+                    + " lake beside the jar, set LAKE_DATA=" + CommandName.quoted(besideJar));
         }
         return notices;
     }

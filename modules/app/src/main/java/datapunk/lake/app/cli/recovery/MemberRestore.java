@@ -1,6 +1,5 @@
 package datapunk.lake.app.cli.recovery;
 
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
@@ -42,7 +41,7 @@ public final class MemberRestore {
         long begun = System.nanoTime();
         AccountRestore.Result result = backups.restoreAccount(from, choice);
         String name = result.account().name();
-        String word = Installation.quoted(name);
+        String word = CommandName.quoted(name);
         out.say("Restored " + name + " with " + TextFormat.number(result.points(), "point") + " in "
                 + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ". The other accounts are unchanged.");
         sayMissing(result.missing().size(), out);
@@ -50,7 +49,7 @@ public final class MemberRestore {
             out.say("The member's sign-ins, keys, devices and webhooks stay as they were.");
             // Not CommandName.with, which would add the name that the member had in the older backup.
             out.say("The previous data is in a new backup. To switch back: " + CommandName.typed() + " restore "
-                    + Installation.quoted(result.previous().get()) + " --account " + word);
+                    + CommandName.quoted(result.previous().get()) + " --account " + word);
         } else {
             out.say("The member must add devices, API keys and webhooks again, and needs a new invitation. Once the"
                     + " lake is running: "

@@ -1,6 +1,5 @@
 package datapunk.lake.app.cli.search;
 
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
@@ -95,7 +94,7 @@ record PeopleText(ZoneId zone) {
         addSection(
                 lines,
                 List.of("List all records with: "
-                        + CommandName.with("search --linked --sort newest --person " + Installation.quoted(id))));
+                        + CommandName.with("search --linked --sort newest --person " + CommandName.quoted(id))));
         addIndexingNotice(lines, person);
         return lines;
     }

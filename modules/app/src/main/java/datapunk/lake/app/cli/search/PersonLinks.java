@@ -1,7 +1,6 @@
 package datapunk.lake.app.cli.search;
 
 import datapunk.lake.app.cli.options.CommandException;
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.LakeClientException;
@@ -46,7 +45,7 @@ final class PersonLinks {
         String id = findListed(other)
                 .orElseThrow(() -> new CommandException(
                         "\"" + other + "\" is not linked to " + PeopleText.formatName(person) + ". See: "
-                                + CommandName.with("people show " + Installation.quoted(person.getString("id")))));
+                                + CommandName.with("people show " + CommandName.quoted(person.getString("id")))));
         return plan("unlink-person", List.of(id), "Unlinked " + id + " from ");
     }
 
@@ -63,7 +62,7 @@ final class PersonLinks {
         }
         if (others.contains(PersonId.ME.text())) {
             throw new CommandException(
-                    "The second person is you. Use: " + CommandName.with("people me " + Installation.quoted(id)));
+                    "The second person is you. Use: " + CommandName.with("people me " + CommandName.quoted(id)));
         }
         return new Plan(
                 others.stream()

@@ -84,8 +84,8 @@ final class InstallCommand implements Callable<Integer> {
         Path home = installation.home();
         if (!Systemd.isPresent()) {
             String start = installation.standaloneCommand().isPresent()
-                    ? "cd " + Installation.quoted(home) + " && " + CommandName.typed()
-                    : Installation.quoted(home.resolve("lake"));
+                    ? "cd " + CommandName.quoted(home) + " && " + CommandName.typed()
+                    : CommandName.quoted(home.resolve("lake"));
             throw new CommandException("This system does not use systemd, so no service was installed. Configure your"
                     + " init system (launchd, OpenRC, @reboot in crontab) to run: " + start + " service run");
         }

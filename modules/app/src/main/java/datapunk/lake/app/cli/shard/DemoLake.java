@@ -2,7 +2,6 @@ package datapunk.lake.app.cli.shard;
 
 import datapunk.lake.app.cli.demo.DemoRun;
 import datapunk.lake.app.cli.options.CommandException;
-import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.PrivatePostgres;
@@ -24,7 +23,7 @@ record DemoLake(Path folder, String name) {
 
     /** A command line that acts on this lake. */
     String suggest(String arguments) {
-        return "LAKE_DATA=" + Installation.quoted(data()) + " " + CommandName.with(arguments);
+        return "LAKE_DATA=" + CommandName.quoted(data()) + " " + CommandName.with(arguments);
     }
 
     Optional<RunningProcess> find() {
