@@ -6,6 +6,7 @@
   import { w } from '../words'
   import ReadOptionsForm from './ReadOptionsForm.svelte'
   import RejectList from './RejectList.svelte'
+  import StatementQuestion from './StatementQuestion.svelte'
 
   /** One file of an import: what was found in it, what was left out, and how that compares with the file. `onaccept`: takes a newer reading that found less. */
   let { id, file, name, onaccept }: { id: ImportId; file: LedgerFile; name: string; onaccept: () => void } = $props()
@@ -25,8 +26,12 @@
   </p>
   {#if problem && (file.partial || !file.message)}<p class="problem">{problem}</p>{/if}
   {#if note}<p class={problem && !file.partial ? 'problem' : 'dim'} lang={noteLanguage(note)}>{noteText(note)}</p>{/if}
-  {#if !file.readAgain && chosenOptions(file).length}<p class="dim">{w.add.options.used(chosenOptions(file).map(([, value]) => w.add.options.orders[value] ?? value))}</p>{/if}
-  {#if offersOptions(file)}<ReadOptionsForm {id} {file} />{/if}
+  {#if !file.readAgain && chosenOptions(file).length}<p class="dim">{w.add.options.used(chosenOptions(file).map(([, value]) => w.add.options.orders[value] ?? w.add.options.marks[value] ?? value))}</p>{/if}
+  {#if file.options?.['columns'] && !file.readAgain}
+    <StatementQuestion {id} path={file.path} options={file.options} label={w.importFindings.statement.change} />
+  {:else if offersOptions(file)}
+    <ReadOptionsForm {id} {file} />
+  {/if}
   {#if file.masked}<p class="dim" data-testid="masked">{w.add.masked(file.masked)}</p>{/if}
   {#if file.readAgain}<p class="dim">{w.add.newer}</p>{/if}
   {#if file.fewer.length}<p data-testid="fewer">{w.add.fewer(fewerText(file.fewer))} <button class="link" onclick={onaccept}>{w.add.takeFewer}</button></p>{/if}

@@ -2,10 +2,12 @@
   import type { Ledger } from '../api/types'
   import { w } from '../words'
   import { bytes } from '../words/format'
+  import StatementQuestion from './StatementQuestion.svelte'
 
-  /** The archives that were mostly not understood, and the comparison with an archive's own counts. */
+  /** The archives that were mostly not understood, the tables that may be bank statements, and the comparison with an archive's own counts. */
   let { ledger }: { ledger: Ledger } = $props()
 
+  const AUTOMATIC = { currency: 'auto', account: 'auto', decimalMark: 'auto', dateOrder: 'auto' }
   const differing = $derived(ledger.declared?.filter((count) => count.declared !== count.found) ?? [])
   const matching = $derived(ledger.declared?.filter((count) => count.declared === count.found) ?? [])
 </script>
@@ -18,6 +20,13 @@
     </ul>
   </div>
 {/each}
+{#if ledger.possibleStatements}
+  <div>
+    {#each ledger.possibleStatements as { path, columns } (path)}
+      <StatementQuestion id={ledger.id} {path} options={{ ...AUTOMATIC, columns }} label={w.importFindings.statement.ask(path.slice(path.lastIndexOf('/') + 1))} isOpen={ledger.files.length === 1} />
+    {/each}
+  </div>
+{/if}
 {#if ledger.declared}
   <div data-testid="declared">
     {#each differing as count (count)}<p><b>{w.importFindings.differs(count.element, count.declared, count.found)}</b></p>{/each}

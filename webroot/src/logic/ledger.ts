@@ -54,14 +54,15 @@ export const importTitle = (l: Ledger): string => {
 /** A path for people. The server lists all photos of a folder in one line, named `* (photo)`; that becomes the folder. */
 export const shownPath = (path: string): string => path.replace(/\/\*(?: \([^/]*\))?$/, '/')
 
-const OPTIONS = { zone: 'zone', 'date-order': 'dateOrder', encoding: 'encoding' } as const
+const OPTIONS = { zone: 'zone', 'date-order': 'dateOrder', encoding: 'encoding', columns: 'columns', currency: 'currency', 'account-name': 'account', 'decimal-mark': 'decimalMark' } as const
 
 /** A reader's note without its advice for the command line. The page has a form for these options. */
 const plainNote = (message: string): string =>
   message
-    .replace(/ ?Use --(?:zone|date-order|encoding)\b[^.]*\./g, '')
+    .replace(/ ?Use --(?:zone|date-order|encoding|currency|account-name|decimal-mark)\b[^.]*\./g, '')
     .replace(/, or use --encoding auto/g, '')
-    .replace(/--(zone|date-order|encoding)\b/g, (_, flag: keyof typeof OPTIONS) => `“${w.add.options.names[OPTIONS[flag]]}”`)
+    .replace('Use --columns with the role debit if they are spending.', 'If they are spending, choose “Money out” for their column.')
+    .replace(/--(zone|date-order|encoding|columns|currency|account-name|decimal-mark)\b/g, (_, flag: keyof typeof OPTIONS) => `“${w.add.options.names[OPTIONS[flag]]}”`)
 
 /** A reader's note in the language of the page. */
 export const noteText = (message: string): string => w.add.note(plainNote(message))

@@ -1,5 +1,5 @@
 import type { importFindings as english } from './en-import-findings'
-import { bytes, count } from './format'
+import { bytes, count, plural } from './format'
 
 const ELEMENTS: Record<string, string> = { points: 'Punkte', visits: 'Besuche', areas: 'Gebiete', trips: 'Reisen' }
 const translate = (element: string): string => ELEMENTS[element] ?? element
@@ -14,4 +14,19 @@ export const importFindings: typeof english = {
     `${bytes(size)} von ${bytes(all)} strukturierter Daten lassen sich nur als einfache Dokumente speichern. Bewahre die Originaldateien auf, damit eine spätere Version sie neu einlesen kann. Die größten sind:`,
   differs: (element, declared, found) => `${translate(element)}: Das Archiv nennt ${count(declared)}, seine Dateien enthalten aber ${count(found)}.`,
   matches: (counts) => `Diese Zahlen stimmen mit denen des Archivs überein: ${counts.map((c) => `${translate(c.element)} ${count(c.found)}`).join(', ')}.`,
+  statement: {
+    ask: (file) => `Ist ${file} ein Kontoauszug?`,
+    change: 'Spalten und Optionen ändern',
+    explain: 'Prüfe, was die Spalten bedeuten. Spätere Dateien mit derselben Kopfzeile werden genauso gelesen.',
+    unused: 'Nicht verwendet',
+    roles: {
+      booked: 'Buchungstag', paid: 'Tag der Zahlung', time: 'Uhrzeit', zone: 'Zeitzone', amount: 'Betrag, Ausgaben negativ', debit: 'Ausgang', credit: 'Eingang',
+      sign: 'Soll oder Haben', fee: 'Gebühr', currency: 'Währung', counterparty: 'Empfänger oder Gegenseite', payer: 'Auftraggeber', text: 'Verwendungszweck', type: 'Umsatzart', status: 'Gebucht oder vorgemerkt',
+      id: 'Eindeutige ID', account: 'Dein Konto', balance: 'Kontostand', 'original-amount': 'Originalbetrag', 'original-currency': 'Originalwährung',
+    },
+    incomplete: 'Wähle eine Spalte für den Buchungstag und eine für den Betrag oder den Ausgang.',
+    preview: 'Die ersten Zeilen würden so gelesen:',
+    result: (payments, rejected) => `Die Datei enthält ${plural(payments, 'Zahlung', 'Zahlungen')}.${rejected ? ` Abgelehnt würde: ${plural(rejected, 'Zeile', 'Zeilen')}.` : ''}`,
+    confirm: 'Als Zahlungen importieren',
+  },
 }

@@ -1,4 +1,4 @@
-import { bytes, count } from './format'
+import { bytes, count, plural } from './format'
 
 export const importFindings = {
   title: 'Most of this data was not understood.',
@@ -10,4 +10,19 @@ export const importFindings = {
     `${bytes(size)} of ${bytes(all)} of structured data can only be kept as plain documents. Keep the original files, so that a later version can re-read them. The largest are:`,
   differs: (element: string, declared: number, found: number) => `The archive’s own count of ${element} is ${count(declared)}, but its files have ${count(found)}.`,
   matches: (counts: { element: string; found: number }[]) => `These match the archive’s own counts: ${counts.map((c) => `${c.element} ${count(c.found)}`).join(', ')}.`,
+  statement: {
+    ask: (file: string) => `Is ${file} a bank statement?`,
+    change: 'Change the columns and options',
+    explain: 'Check what its columns mean. Later files with the same header are read in the same way.',
+    unused: 'Not used',
+    roles: {
+      booked: 'Booking day', paid: 'Day of payment', time: 'Time of day', zone: 'Time zone', amount: 'Amount, negative if spent', debit: 'Money out', credit: 'Money in',
+      sign: 'Debit or credit', fee: 'Fee', currency: 'Currency', counterparty: 'Payee or counterparty', payer: 'Payer', text: 'Text', type: 'Type', status: 'Booked or pending',
+      id: 'Unique ID', account: 'Your account', balance: 'Balance', 'original-amount': 'Original amount', 'original-currency': 'Original currency',
+    },
+    incomplete: 'Choose a column for the booking day, and one for the amount or for money out.',
+    preview: 'The first rows would be read like this:',
+    result: (payments: number, rejected: number) => `The file has ${plural(payments, 'payment')}.${rejected ? ` ${plural(rejected, 'row')} would be rejected.` : ''}`,
+    confirm: 'Import as payments',
+  },
 }
