@@ -21,7 +21,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes an account or a period as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
@@ -84,7 +83,7 @@ final class AccountArchive {
                 "records",
                 out -> source.write(
                         stream -> RecordShape.of(stream.kind()) == shape,
-                        Set.of(shape),
+                        shape.kinds(),
                         versions,
                         RecordFormat.NDJSON,
                         out));

@@ -15,7 +15,6 @@ import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
 import datapunk.lake.web.export.ListPages;
-import datapunk.lake.web.export.RecordShape;
 import datapunk.lake.web.response.EndMark;
 import datapunk.lake.web.response.ResponseStream;
 import datapunk.lake.web.response.Responses;
@@ -144,12 +143,7 @@ public final class ExportRoutes {
                 stream(ctx, permit, (progress, out) -> {
                     var source = new RecordSource(bus, progress, records.period(), records::includesRecord);
                     progress.expect(source.count(records::includes), 0);
-                    source.write(
-                            records::includes,
-                            RecordShape.of(records.kinds()),
-                            ExportApi.Versions.SHOWN,
-                            records.format(),
-                            out);
+                    source.write(records::includes, records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
                 });
             }
             case ExportRequest.Archive(boolean withOriginals, Period period) -> {

@@ -4,9 +4,9 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.export.RecordColumns;
 import datapunk.lake.web.export.RecordFormat;
-import datapunk.lake.web.export.RecordShape;
 import datapunk.lake.web.export.RecordWriter;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -45,12 +45,12 @@ final class RecordSource {
     /** Writes a whole file, and returns the number of its records. */
     long write(
             Predicate<ExportApi.StreamSize> wanted,
-            Set<RecordShape> shapes,
+            Set<ObservationKind> kinds,
             ExportApi.Versions versions,
             RecordFormat format,
             OutputStream out)
             throws IOException {
-        RecordWriter writer = format.open(out, shapes, new RecordColumns(contents.devices()));
+        RecordWriter writer = format.open(out, kinds, new RecordColumns(contents.devices()));
         long written = 0;
         for (ExportApi.StreamSize stream : streams(wanted)) {
             List<Observation> page = read(stream, versions, Optional.empty()).await();

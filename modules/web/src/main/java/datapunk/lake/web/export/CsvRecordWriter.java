@@ -1,6 +1,7 @@
 package datapunk.lake.web.export;
 
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.export.ExportLayout;
 import io.vertx.core.json.JsonArray;
 import java.io.BufferedWriter;
@@ -11,8 +12,10 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes one row for each record (RFC 4180). A geometry is well-known text. */
@@ -20,10 +23,13 @@ final class CsvRecordWriter implements RecordWriter {
     private final Writer out;
     private final List<RecordColumns.Column> columns;
 
-    CsvRecordWriter(OutputStream target, RecordShape shape, RecordColumns all) throws IOException {
+    CsvRecordWriter(OutputStream target, Set<ObservationKind> kinds, RecordColumns all) throws IOException {
+        RecordShape shape = RecordShape.of(kinds.iterator().next());
+        List<RecordColumns.Column> appended =
+                kinds.equals(Set.of(ObservationKind.PAYMENT)) ? PaymentColumns.ALL : List.of();
         this.out = new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8));
         List<String> first = shape == RecordShape.POINTS ? ExportLayout.POINT_COLUMNS : List.of();
-        this.columns = all.of(shape).stream()
+        this.columns = Stream.concat(all.of(shape).stream(), appended.stream())
                 .sorted(Comparator.comparingInt(
                         column -> first.contains(column.name()) ? first.indexOf(column.name()) : first.size()))
                 .toList();

@@ -46,12 +46,13 @@ public enum RecordFormat {
     }
 
     /** Starts a file for records that it {@link #fits}. */
-    public RecordWriter open(OutputStream out, Set<RecordShape> shapes, RecordColumns columns) throws IOException {
+    public RecordWriter open(OutputStream out, Set<ObservationKind> kinds, RecordColumns columns) throws IOException {
         return switch (this) {
             case NDJSON -> new JsonRecordWriter(out, columns, false);
             case GEOJSON -> new JsonRecordWriter(out, columns, true);
-            case CSV -> new CsvRecordWriter(out, shapes.iterator().next(), columns);
-            case PARQUET -> new ParquetRecordWriter(out, shapes.iterator().next(), columns);
+            case CSV -> new CsvRecordWriter(out, kinds, columns);
+            case PARQUET ->
+                new ParquetRecordWriter(out, RecordShape.of(kinds.iterator().next()), columns);
             case GPX -> new GpxRecordWriter(out, columns);
             case VCF -> new VcardWriter(out);
             case ICS -> new CalendarWriter(out);
