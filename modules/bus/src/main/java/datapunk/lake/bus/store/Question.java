@@ -251,8 +251,14 @@ public interface Question extends BusMessage {
      * A whole life at one look: the town of each night, homes, trips and years.
      *
      * @param zone the viewer's, for the days of photos and emails; empty to leave these out
+     * @param withPayments whether a day that has only payments counts
      */
-    record Overview(Owner owner, Optional<String> zone) implements Question {
+    record Overview(Owner owner, Optional<String> zone, boolean withPayments) implements Question {
+        /** For a caller who may read payments. */
+        public Overview(Owner owner, Optional<String> zone) {
+            this(owner, zone, true);
+        }
+
         @Override
         public Scope scope() {
             return zone.isPresent() ? LifePart.YEARS.scope() : LifePart.SCOPE;

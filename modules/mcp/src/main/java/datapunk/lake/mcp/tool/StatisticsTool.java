@@ -1,7 +1,5 @@
 package datapunk.lake.mcp.tool;
 
-import datapunk.lake.bus.store.LifePart;
-import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
@@ -9,6 +7,7 @@ import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
 /** Counts the records that the caller may read, and summarises each year of the timeline. */
 public final class StatisticsTool {
@@ -69,6 +68,13 @@ public final class StatisticsTool {
         }
     }
 
+    /** A year counts its days with any record, so it must not count those with payments that the key may not read. */
+    private static List<JsonObject> listYears(LakeView view) {
+        var question = new Question.Overview(view.owner(), Optional.of("UTC"), view.allows(KindGroup.MONEY));
+        JsonObject life = view.query(question).getJsonObject("life");
+        return life == null ? List.of() : Results.objects(life, "years");
+    }
+
     private static JsonObject statistics(LakeView view, Arguments arguments) {
         int only = arguments.integer("year", 0);
         if (only != 0 && !view.allows(KindGroup.PLACES)) {
@@ -93,7 +99,7 @@ public final class StatisticsTool {
                 "location_history",
                 JsonObject.of("points", summary.getValue("fixes"))
                         .mergeIn(Results.pick(summary, "first", "last", "days", "countries")));
-        List<JsonObject> years = view.list(LifePart.YEARS, Period.ALWAYS).reversed().stream()
+        List<JsonObject> years = listYears(view).reversed().stream()
                 .filter(year -> only == 0 || year.getInteger("year") == only)
                 .map(year -> Results.pick(
                         year,

@@ -134,7 +134,7 @@ public final class LifeAnswer {
     }
 
     private static Answer years(LakeSnapshot snapshot, Question.Life question) {
-        List<JsonObject> years = OverviewAnswer.overview(snapshot, ZoneOffset.UTC)
+        List<JsonObject> years = OverviewAnswer.overview(snapshot, ZoneOffset.UTC, true)
                 .map(overview -> new JsonObject(overview)
                         .getJsonArray("years").stream()
                                 .map(JsonObject.class::cast)

@@ -68,8 +68,11 @@ final class OtherDays {
     }
 
     /** The same, with the days that have only other entries, health data, documents or a note. */
-    NavigableMap<Integer, List<Sighting>> findAll() {
-        inGaps("other_entries", ENTRIES).forEach(row -> add(readDay(row)));
+    NavigableMap<Integer, List<Sighting>> findAll(boolean withPayments) {
+        String[] kinds = Stream.of(ENTRIES)
+                .filter(kind -> withPayments || !kind.equals(ObservationKind.PAYMENT.code()))
+                .toArray(String[]::new);
+        inGaps("other_entries", kinds).forEach(row -> add(readDay(row)));
         for (Row run : inGaps("other_measurements", HEALTH)) {
             IntStream.rangeClosed(dayOf(run.getLong(0)), dayOf(run.getLong(1))).forEach(this::add);
         }
