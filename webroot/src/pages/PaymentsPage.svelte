@@ -150,8 +150,7 @@
   }
 
   select {
-    width: auto;
-    max-width: 220px;
+    flex: 0 1 200px;
   }
 
   summary {
@@ -185,6 +184,11 @@
   @media (max-width: 900px) {
     .columns {
       gap: var(--s8);
+    }
+
+    form,
+    select {
+      flex-grow: 1;
     }
   }
 </style>

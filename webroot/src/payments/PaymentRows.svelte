@@ -20,11 +20,16 @@
   <section>
     <header>
       <h2>{monthYear(dayOf(`${month}-01`))}</h2>
-      <div class="small dim" data-testid="month-sums">
-        {#each sums.get(month) ?? [] as { currency, moneyIn, moneyOut, net } (currency)}
-          <p class="num"><span>{s.moneyIn} {formatAmount(moneyIn, currency)}</span> <span>{s.moneyOut} {formatAmount(moneyOut, currency)}</span> <span>{s.net} <b>{formatAmount(net, currency)}</b></span></p>
-        {/each}
-      </div>
+      {#if sums.get(month)?.length}
+        <table class="small" data-testid="month-sums">
+          <thead class="dim"><tr><th scope="col">{s.moneyIn}</th><th scope="col">{s.moneyOut}</th><th scope="col">{s.net}</th></tr></thead>
+          <tbody>
+            {#each sums.get(month) ?? [] as { currency, moneyIn, moneyOut, net } (currency)}
+              <tr><td>{formatAmount(moneyIn, currency)}</td><td>{formatAmount(moneyOut, currency)}</td><td><b>{formatAmount(net, currency)}</b></td></tr>
+            {/each}
+          </tbody>
+        </table>
+      {/if}
     </header>
     <ul>
       {#each rows as { id, bookedOn, counterparty, purpose, amount, currency, status, account, originalAmount, originalCurrency } (id)}
@@ -53,7 +58,7 @@
   header {
     display: flex;
     flex-wrap: wrap;
-    align-items: baseline;
+    align-items: start;
     justify-content: space-between;
     gap: 0 var(--s16);
     margin-bottom: var(--s4);
@@ -61,15 +66,21 @@
     border-bottom: 1px solid var(--line);
   }
 
-  header p {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: end;
-    gap: 0 var(--s12);
+  h2 {
+    font: 620 var(--t20);
   }
 
-  header b {
-    color: var(--text);
+  table {
+    width: min(100%, 360px);
+  }
+
+  th,
+  td {
+    width: 33%;
+    padding: 0 0 0 var(--s8);
+    font-variant-numeric: tabular-nums;
+    text-align: end;
+    overflow-wrap: anywhere;
   }
 
   a {
@@ -122,8 +133,8 @@
   }
 
   @media (max-width: 700px) {
-    header p {
-      justify-content: start;
+    table {
+      width: 100%;
     }
 
     a {

@@ -147,6 +147,10 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
         if (item.kind().isInConversation() && !texts.body().isBlank()) {
             return List.of(texts.body(), item.labels());
         }
+        if (item.kind() == ObservationKind.PAYMENT) {
+            // Its labels are its amount, which a result has as a field.
+            return List.of(texts.body());
+        }
         return List.of(
                 texts.body().isBlank() && item.kind() == ObservationKind.WEB_VISIT ? link : texts.body(),
                 item.labels(),

@@ -100,6 +100,10 @@ class FilterParserTest {
             messages about rent            | rent    | kind=message,chat
             x kind:messages                | x       | kind=message
             x kind:chats                   | x       | kind=chats
+            payments in 2023               | ''      | kind=payment time=2023-01-01/2023-12-31
+            payments overdue               | payments overdue | ''
+            x kind:Umsätze                 | x       | kind=payment
+            x kind:Geld                    | x       | kind=money
             calls about rent               | rent    | kind=call
             call for tea kind:note         | call for tea | kind=note
             zoo emails                     | zoo     | kind=message

@@ -11,6 +11,7 @@ select i.n::int, i.stream, i.day, i.start, i.id,
        case when not %2$s then null
             when s.kind = 'contact' then v.lines
             when s.kind = 'media' then i.attributes ->> 'folder'
+            when s.kind = 'payment' then ltrim(i.attributes ->> 'amount', '-')
             when e.title is not null then i.title
             when i.attributes ?| array['attachments', 'labels'] then
                 (select string_agg(name #>> '{}', ', ')

@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param version a hash of the key and the content
  * @param wallClock whether the time is what a local clock showed rather than UTC, as for all-day events
  * @param files the extracted texts of its own file or of its attachments
- * @param labels names from the attributes: attachments, labels, the album
+ * @param labels names from the attributes: attachments, labels, the album; or the amount of a payment
  * @param tags what search operators match exactly
  * @param cell the gazetteer cell of its own position, or {@link #NO_CELL}
  * @param userCell the gazetteer cell of the user's last stay on or shortly before it, or {@link #NO_CELL}
