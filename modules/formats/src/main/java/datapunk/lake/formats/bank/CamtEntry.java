@@ -3,12 +3,13 @@ package datapunk.lake.formats.bank;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.bank.Payment.PaymentTime;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One {@code Ntry} of a CAMT file. It is one payment, even if it is a batch of several transactions. */
 final class CamtEntry {
-    private static final Pattern ACCOUNT_PATH = Pattern.compile("Acct/Id/|PAN$");
+    private static final Set<String> PENDING = Set.of("PDNG", "INFO", "FUTR");
+    private static final String[] CREDITOR = listNamePaths("Cdtr");
+    private static final String[] DEBTOR = listNamePaths("Dbtr");
 
     final long position;
     final CamtFields fields = new CamtFields();
@@ -25,12 +26,9 @@ final class CamtEntry {
             first = transaction;
         }
         if (batch.length() <= StatementText.MAX_LENGTH) {
-            batch.append(batch.isEmpty() ? "" : "; ")
-                    .append(String.join(
-                            " ",
-                            findCounterparty(transaction),
-                            transaction.get("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt"),
-                            findPurpose(transaction)));
+            String amount = transaction.get("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt");
+            batch.append(batch.isEmpty() ? "" : "; ");
+            batch.append(String.join(" ", findCounterparty(transaction), amount, findPurpose(transaction)));
         }
     }
 
@@ -40,28 +38,36 @@ final class CamtEntry {
 
     /** Entries that are only announced or for information count as pending too. */
     boolean isPending() {
-        return Set.of("PDNG", "INFO", "FUTR").contains(fields.get("Sts", "Sts/Cd"));
+        return PENDING.contains(fields.get("Sts", "Sts/Cd"));
     }
 
     /** Adds everything but the day, amount and account to its payment. */
     void describe(Payment payment, Sink sink) {
         String note = fields.get("AddtlNtryInf");
         payment.isPending = isPending();
-        payment.type = String.join(" ", fields.get("BkTxCd/Domn/Fmly/Cd"), fields.get("BkTxCd/Domn/Fmly/SubFmlyCd"));
-        if (PaymentMethod.ofType(payment.type) == PaymentMethod.OTHER
-                && !findPurpose(first).isEmpty()) {
-            payment.type = note;
-        }
+        String code = fields.get("BkTxCd/Domn/Fmly/Cd") + " " + fields.get("BkTxCd/Domn/Fmly/SubFmlyCd");
+        // Beside a purpose, the note is the bank's word for the type.
+        boolean isNoteType =
+                !note.isEmpty() && !findPurpose(first).isEmpty() && PaymentMethod.ofType(code) == PaymentMethod.OTHER;
+        payment.type = isNoteType ? note : code;
         fields.getAll().forEach((path, text) -> keep(payment, path, text));
         if (transactions > 1) {
-            boolean isCut = batch.length() > StatementText.MAX_LENGTH;
-            payment.counterparty = note;
-            payment.purpose = isCut ? batch + " …" : batch.toString();
-            if (isCut) {
-                sink.assumed("The text of a batch lists only its first transactions. Its amount is complete.");
-            }
-            return;
+            describeBatch(payment, note, sink);
+        } else {
+            describeTransaction(payment, note);
         }
+    }
+
+    private void describeBatch(Payment payment, String note, Sink sink) {
+        boolean isCut = batch.length() > StatementText.MAX_LENGTH;
+        payment.counterparty = note;
+        payment.purpose = isCut ? batch + " …" : batch.toString();
+        if (isCut) {
+            sink.assumed("The text of a batch lists only its first transactions. Its amount is complete.");
+        }
+    }
+
+    private void describeTransaction(Payment payment, String note) {
         String counterparty = findCounterparty(first);
         String purpose = findPurpose(first);
         payment.counterparty = counterparty.isEmpty() ? note : counterparty;
@@ -76,16 +82,19 @@ final class CamtEntry {
 
     private static void keep(Payment payment, String path, String text) {
         if (!path.equals("Amt") && !path.equals("Amt/Ccy") && !path.endsWith("/Ustrd")) {
-            payment.keep(path, ACCOUNT_PATH.matcher(path).find() ? AccountNumbers.maskField(text) : text);
+            boolean isAccount = path.contains("Acct/Id/") || path.endsWith("PAN");
+            payment.keep(path, isAccount ? AccountNumbers.maskField(text) : text);
         }
     }
 
     private String findCounterparty(CamtFields transaction) {
-        String side = fields.get("CdtDbtInd").equals("DBIT") ? "Cdtr" : "Dbtr";
-        return transaction.get(
-                Stream.of(side + "/Nm", side + "/Pty/Nm", "Ultmt" + side + "/Nm", "Ultmt" + side + "/Pty/Nm")
-                        .map(path -> "RltdPties/" + path)
-                        .toArray(String[]::new));
+        return transaction.get(fields.get("CdtDbtInd").equals("DBIT") ? CREDITOR : DEBTOR);
+    }
+
+    private static String[] listNamePaths(String side) {
+        return Stream.of(side + "/Nm", side + "/Pty/Nm", "Ultmt" + side + "/Nm", "Ultmt" + side + "/Pty/Nm")
+                .map(path -> "RltdPties/" + path)
+                .toArray(String[]::new);
     }
 
     private static String findPurpose(CamtFields transaction) {

@@ -4,11 +4,12 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** The texts within one element of a CAMT file, by their paths below it, as in {@code Acct/Id/IBAN}. */
 final class CamtFields {
     private static final int MAX_FIELDS = 500;
+    private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d{1,20}\\.?\\d{0,20}|\\.\\d{1,20})");
 
     private final Map<String, String> texts = new LinkedHashMap<>();
     private int length;
@@ -27,11 +28,13 @@ final class CamtFields {
 
     /** Returns the text of the first of these paths that has one, or an empty one. */
     String get(String... paths) {
-        return Stream.of(paths)
-                .filter(texts::containsKey)
-                .findFirst()
-                .map(texts::get)
-                .orElse("");
+        for (String path : paths) {
+            String text = texts.get(path);
+            if (text != null) {
+                return text;
+            }
+        }
+        return "";
     }
 
     Map<String, String> getAll() {
@@ -48,7 +51,7 @@ final class CamtFields {
 
     Optional<BigDecimal> readNumber(String path) {
         return Optional.of(get(path))
-                .filter(text -> text.matches("[-+]?(\\d{1,20}\\.?\\d{0,20}|\\.\\d{1,20})"))
+                .filter(text -> !text.isEmpty() && NUMBER.matcher(text).matches())
                 .map(BigDecimal::new);
     }
 }

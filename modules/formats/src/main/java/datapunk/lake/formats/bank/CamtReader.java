@@ -15,8 +15,8 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -49,11 +49,8 @@ public final class CamtReader extends StatementReader {
     @Override
     public int certainty(ContentHead head) {
         String root = XmlRoot.of(head).name();
-        return !root.isEmpty()
-                        && !root.equalsIgnoreCase("html")
-                        && MESSAGE.matcher(StatementText.readStart(head)).find()
-                ? 95
-                : 0;
+        boolean isXml = !root.isEmpty() && !root.equalsIgnoreCase("html");
+        return isXml && MESSAGE.matcher(StatementText.readStart(head)).find() ? 95 : 0;
     }
 
     @Override
@@ -76,6 +73,7 @@ public final class CamtReader extends StatementReader {
         private final StringBuilder text = new StringBuilder();
         private final Deque<OpenElement> open = new ArrayDeque<>();
         private final Map<String, CamtFields> balancesByType = new HashMap<>();
+        private final BoundedCache<List<String>, BankAccount> accounts = new BoundedCache<>();
         private CamtFields statement = new CamtFields();
         private CamtEntry entry = new CamtEntry(0);
         private BigDecimal sum = BigDecimal.ZERO;
@@ -109,7 +107,10 @@ public final class CamtReader extends StatementReader {
             } else {
                 OpenElement parent = open.element();
                 String path = parent.path().isEmpty() ? name : parent.path() + "/" + name;
-                parent.fields().add(path + "/Ccy", Objects.requireNonNullElse(xml.attribute("Ccy"), ""));
+                String currency = xml.attribute("Ccy");
+                if (currency != null) {
+                    parent.fields().add(path + "/Ccy", currency);
+                }
                 open.push(new OpenElement(path, parent.fields()));
             }
         }
@@ -149,22 +150,21 @@ public final class CamtReader extends StatementReader {
             } else if (amount.isEmpty()) {
                 reject(fields.get("Amt").isEmpty() ? "amount-missing" : "amount-invalid", "Amt");
             } else {
-                String currency = fields.get("Amt/Ccy").isEmpty() ? statement.get("Acct/Ccy") : fields.get("Amt/Ccy");
-                String number =
-                        statement.get("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id");
-                BankAccount account = number.isEmpty()
-                        ? BankAccount.named("CAMT")
-                        : BankAccount.parse(number, statement.get("Acct/Svcr/FinInstnId/ClrSysMmbId/MmbId"));
-                var payment = new Payment(
-                        entry.position,
-                        booked.get().day(),
-                        amount.get(),
-                        Currencies.choose(currency, options, sink),
-                        account);
+                String stated = fields.get("Amt/Ccy").isEmpty() ? statement.get("Acct/Ccy") : fields.get("Amt/Ccy");
+                String currency = Currencies.choose(stated, options, sink);
+                var payment = new Payment(entry.position, booked.get().day(), amount.get(), currency, findAccount());
                 entry.describe(payment, sink);
                 sum = payment.isPending ? sum : sum.add(payment.amount);
                 writer.write(payment, format);
             }
+        }
+
+        private BankAccount findAccount() {
+            String number = statement.get("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id");
+            String bank = statement.get("Acct/Svcr/FinInstnId/ClrSysMmbId/MmbId");
+            return number.isEmpty()
+                    ? BankAccount.named("CAMT")
+                    : accounts.get(List.of(number, bank), _ -> BankAccount.parse(number, bank));
         }
 
         private void reject(String reason, String field) {
@@ -174,14 +174,14 @@ public final class CamtReader extends StatementReader {
         private void checkBalances() {
             CamtFields opening = balancesByType.getOrDefault("OPBD", balancesByType.get("PRCD"));
             CamtFields closing = balancesByType.get("CLBD");
-            if (opening != null && closing != null) {
-                opening.readAmount()
-                        .ifPresent(before -> closing.readAmount()
-                                .ifPresent(after -> balances.compare(
-                                        before,
-                                        sum,
-                                        after,
-                                        Currencies.find(opening.get("Amt/Ccy")).orElse(Currencies.UNKNOWN))));
+            if (opening == null || closing == null) {
+                return;
+            }
+            Optional<BigDecimal> before = opening.readAmount();
+            Optional<BigDecimal> after = closing.readAmount();
+            if (before.isPresent() && after.isPresent()) {
+                String currency = Currencies.find(opening.get("Amt/Ccy")).orElse(Currencies.UNKNOWN);
+                balances.compare(before.get(), sum, after.get(), currency);
             }
         }
     }

@@ -115,6 +115,11 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
         return roles.getOrDefault(role, List.of(-1)).getFirst();
     }
 
+    /** Returns the header of a role, or an empty text. */
+    String getHeader(ColumnRole role) {
+        return has(role) ? header.get(getColumn(role)) : "";
+    }
+
     /** Returns the header of a role for the user. */
     String describe(ColumnRole role) {
         return has(role) ? nameColumn(getColumn(role)) : "";

@@ -65,6 +65,9 @@ final class Currencies {
 
     /** Returns the code that a text certainly stands for. */
     static Optional<String> find(String text) {
+        if (text.isEmpty() || DECIMALS.containsKey(text)) {
+            return text.isEmpty() ? Optional.empty() : Optional.of(text);
+        }
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replace(".", "");
         String upper = plain.strip().toUpperCase(Locale.ROOT);
         return DECIMALS.containsKey(upper) ? Optional.of(upper) : Optional.ofNullable(SYMBOLS.get(upper));

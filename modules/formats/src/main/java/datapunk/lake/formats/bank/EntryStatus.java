@@ -41,6 +41,9 @@ enum EntryStatus {
 
     static EntryStatus of(String word) {
         String simple = word.isEmpty() || Character.isDigit(word.charAt(0)) ? "" : ColumnNames.simplify(word);
-        return PENDING_WORDS.contains(simple) ? PENDING : VOID_WORDS.contains(simple) ? VOID : BOOKED;
+        if (PENDING_WORDS.contains(simple)) {
+            return PENDING;
+        }
+        return VOID_WORDS.contains(simple) ? VOID : BOOKED;
     }
 }

@@ -58,12 +58,8 @@ public final class Mt940Reader extends StatementReader {
     public int certainty(ContentHead head) {
         String start = StatementText.readStart(head);
         int account = start.indexOf(":25:");
-        return account >= 0
-                        && account < MAX_HEADER
-                        && !start.startsWith("<")
-                        && STATEMENT.matcher(start).find()
-                ? 60
-                : 0;
+        boolean hasAccount = account >= 0 && account < MAX_HEADER && !start.startsWith("<");
+        return hasAccount && STATEMENT.matcher(start).find() ? 60 : 0;
     }
 
     @Override
@@ -120,6 +116,7 @@ public final class Mt940Reader extends StatementReader {
         private final PaymentWriter writer;
         private final TextDecoder decoder;
         private final BalanceCheck balances = new BalanceCheck();
+        private final BoundedCache<String, BankAccount> accounts = new BoundedCache<>();
         private Mt940Field details = new Mt940Field("86", 0);
         private @Nullable Mt940Field entry;
         private String account = "";
@@ -217,7 +214,7 @@ public final class Mt940Reader extends StatementReader {
                     booked,
                     isOut ? amount.negate() : amount,
                     Currencies.choose(currency, options, sink),
-                    chooseAccount(account, "", "MT940", options, sink));
+                    accounts.get(account, number -> chooseAccount(number, "", "MT940", options, sink)));
             payment.isPending = side.startsWith("E");
             String type = parts.group("type");
             payment.type = type.isEmpty() ? "" : type.substring(1); // Its first letter only says who has sent it.
@@ -253,10 +250,11 @@ public final class Mt940Reader extends StatementReader {
         private static Optional<LocalDate> toDate(int year, String monthAndDay) {
             int month = Integer.parseInt(monthAndDay, 0, 2, 10);
             int day = Integer.parseInt(monthAndDay, 2, 4, 10);
-            return month < 1 || month > 12 || day < 1 || day > 31
-                    ? Optional.empty()
-                    : Optional.of(LocalDate.of(
-                            year, month, Math.min(day, YearMonth.of(year, month).lengthOfMonth())));
+            if (month < 1 || month > 12 || day < 1 || day > 31) {
+                return Optional.empty();
+            }
+            YearMonth yearMonth = YearMonth.of(year, month);
+            return Optional.of(yearMonth.atDay(Math.min(day, yearMonth.lengthOfMonth())));
         }
 
         private void reject(Mt940Field field, String reason) {

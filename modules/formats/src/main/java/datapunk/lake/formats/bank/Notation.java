@@ -173,9 +173,9 @@ final class Notation {
             return sign == Sign.NONE; // On a card's statement, any sign marks a credit.
         }
         // A bank may write a minus in all cells of one side. Then it is the other sign that marks a reversal.
-        boolean isReversed =
-                (sign == Sign.MINUS) != (role != ColumnRole.FEE && surplusOfMinus.getOrDefault(role, 0L) > 0);
-        return (role != ColumnRole.CREDIT) != isReversed;
+        boolean isMinusUsual = role != ColumnRole.FEE && surplusOfMinus.getOrDefault(role, 0L) > 0;
+        boolean isReversal = (sign == Sign.MINUS) != isMinusUsual;
+        return role == ColumnRole.CREDIT ? isReversal : !isReversal;
     }
 
     /** A column of signs decides. Without one, the type may say "debit" or "credit", if no amount has a minus. */

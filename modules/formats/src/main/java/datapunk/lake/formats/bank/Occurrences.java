@@ -4,6 +4,7 @@ import datapunk.lake.model.hash.Sha256;
 
 /** Counts how often each text has occurred. It keeps only hashes, so a million texts need 24 MB. */
 final class Occurrences {
+    private final Sha256 sha256 = new Sha256();
     private long[] hashes = new long[64];
     private int[] counts = new int[64];
     private int size;
@@ -24,8 +25,8 @@ final class Occurrences {
         return counts[findSlot(hash(text))] > 0;
     }
 
-    private static long hash(String text) {
-        return new Sha256().add(text).id().getMostSignificantBits();
+    private long hash(String text) {
+        return sha256.add(text).id().getMostSignificantBits();
     }
 
     private int findSlot(long hash) {

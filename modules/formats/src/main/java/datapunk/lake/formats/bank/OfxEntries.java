@@ -61,21 +61,20 @@ final class OfxEntries {
         long position = 0;
         var value = new StringBuilder();
         for (int c = text.read(); c >= 0; c = text.read()) {
-            if (c != '<' || !(Character.isLetter(text.peek()) || "/!?".indexOf(text.peek()) >= 0)) {
+            if (c != '<' || !beginsMarkup(text.peek())) {
                 append(value, c);
                 continue;
             }
             long start = text.position() - 1;
             String markup = readMarkup();
             if (markup.startsWith(CDATA)) {
-                markup.substring(CDATA.length())
-                        .replaceFirst("]]$", "")
-                        .replace("&", "&amp;")
-                        .chars()
-                        .forEach(one -> append(value, one));
+                // Entities are decoded later, and a section has none.
+                String section =
+                        markup.substring(CDATA.length()).replaceFirst("]]$", "").replace("&", "&amp;");
+                section.chars().forEach(one -> append(value, one));
             } else if (!markup.startsWith("!") && !markup.startsWith("?")) {
                 accept(tag, value.toString(), position);
-                tag = markup.strip().split("\\s|(?<=.)/", 2)[0].toUpperCase(Locale.ROOT);
+                tag = findName(markup);
                 position = start;
                 value.setLength(0);
             }
@@ -88,6 +87,19 @@ final class OfxEntries {
             sink.partial("The file is truncated at byte " + text.position()
                     + ". The entries before it were kept. Export it again to get the rest.");
         }
+    }
+
+    private static boolean beginsMarkup(int c) {
+        return Character.isLetter(c) || c == '/' || c == '!' || c == '?';
+    }
+
+    /** Returns the name of a tag, with the slash of an end tag. */
+    private static String findName(String markup) {
+        int end = Math.min(1, markup.length());
+        while (end < markup.length() && markup.charAt(end) > ' ' && markup.charAt(end) != '/') {
+            end++;
+        }
+        return markup.substring(0, end).toUpperCase(Locale.ROOT);
     }
 
     /** Reads a tag, comment or section, without its angle brackets. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,8 +25,10 @@ import java.util.regex.Pattern;
 
 /** Reads Open Financial Exchange, versions 1 and 2, and Quicken's QFX. */
 public final class OfxReader extends StatementReader {
-    private static final Pattern START = Pattern.compile(
-            "(?i)(?:<\\?[^>]*+>\\s*|<!--.*?-->\\s*|[A-Z]+ *:[-\\w ]*\\s+){0,20}+<OFX[ >]|OFXHEADER *:", Pattern.DOTALL);
+    /** An instruction, a comment or a line of the header. */
+    private static final String PROLOGUE = "<\\?[^>]*+>\\s*|<!--.*?-->\\s*|[A-Z]+ *:[-\\w ]*\\s+";
+
+    private static final Pattern START = Pattern.compile("(?is)(?:" + PROLOGUE + "){0,20}+<OFX[ >]|OFXHEADER *:");
     private static final Pattern CHARSET = Pattern.compile("(?i)CHARSET: *(\\d{4}|ISO[-\\d]+)|encoding=\"([\\w-]+)");
     private static final Pattern DAY = Pattern.compile("\\d{4}-?\\d\\d-?\\d\\d");
     private static final Set<String> READ = Set.of("TRNAMT", "NAME", "MEMO");
@@ -83,6 +86,7 @@ public final class OfxReader extends StatementReader {
         private final Sink sink;
         private final PaymentWriter writer;
         private final DecimalMarks marks = new DecimalMarks();
+        private final BoundedCache<List<String>, BankAccount> accounts = new BoundedCache<>();
         private final Occurrences ids = new Occurrences();
         private final Occurrences corrected = new Occurrences();
 
@@ -140,8 +144,10 @@ public final class OfxReader extends StatementReader {
             boolean hasOwnCurrency = entry.fields().containsKey("CURRENCY")
                     && !entry.get("CURSYM").isEmpty();
             String currency = hasOwnCurrency ? entry.get("CURSYM") : statement.getOrDefault("CURDEF", "");
-            BankAccount account = chooseAccount(
-                    statement.getOrDefault("ACCTID", ""), statement.getOrDefault("BANKID", ""), "OFX", options, sink);
+            String number = statement.getOrDefault("ACCTID", "");
+            String bank = statement.getOrDefault("BANKID", "");
+            BankAccount account =
+                    accounts.get(List.of(number, bank), _ -> chooseAccount(number, bank, "OFX", options, sink));
             var payment =
                     new Payment(entry.position(), booked, amount, Currencies.choose(currency, options, sink), account);
             boolean hasName = !entry.get("NAME").isEmpty();
@@ -151,20 +157,24 @@ public final class OfxReader extends StatementReader {
             payment.isPending = entry.isPending();
             payment.isCardAccount = statement.containsKey("CCACCTFROM");
             payment.paid = readDay(entry.get("DTUSER"));
-            entry.fields().forEach((tag, value) -> {
-                if (!READ.contains(tag)) {
-                    // The digits of a time would be masked like a long number.
-                    String kept = tag.startsWith("DT")
-                            ? readDay(value).map(time -> time.day().toString()).orElse(value)
-                            : value;
-                    payment.keep(tag, tag.endsWith("ACCTID") ? AccountNumbers.maskField(value) : kept);
-                }
-            });
+            entry.fields().forEach((tag, value) -> keep(payment, tag, value));
             if (payment.type.equalsIgnoreCase("DEBIT") && amount.signum() > 0) {
                 sink.assumed(
                         "Some entries of the type DEBIT have a positive amount. They were read as money that came in.");
             }
             return payment;
+        }
+
+        private static void keep(Payment payment, String tag, String value) {
+            if (tag.startsWith("DT")) {
+                // The digits of a time would be masked like a long number.
+                payment.keep(
+                        tag, readDay(value).map(time -> time.day().toString()).orElse(value));
+            } else if (tag.endsWith("ACCTID")) {
+                payment.keep(tag, AccountNumbers.maskField(value));
+            } else if (!READ.contains(tag)) {
+                payment.keep(tag, value);
+            }
         }
 
         /** The time after a day is mostly filler. */

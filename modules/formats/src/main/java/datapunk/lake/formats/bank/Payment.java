@@ -64,6 +64,9 @@ final class Payment {
 
         /** Parses a date or time that begins with its year. */
         static Optional<PaymentTime> parse(String text) {
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
             var parser = new CsvTimestamp(CsvTimestamp.Order.YEAR_MONTH_DAY);
             return parser.parse(CsvCell.of(text))
                     ? Optional.of(of(parser)).filter(PaymentTime::isPlausible)

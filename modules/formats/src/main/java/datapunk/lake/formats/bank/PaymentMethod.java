@@ -13,7 +13,7 @@ enum PaymentMethod {
     DEBIT("\\b(d/?d|ddt|[ir]ddt)\\b|direct ?debit|lastschr"),
     TRANSFER(
             "\\b(xfer|trf|tfr|fp[io]|[ir]cdt|[ir]rct|directdep|wire|standing order|faster payment)\\b|transfer|berw|dauerauftrag"),
-    OTHER("$^");
+    OTHER("");
 
     /** Words that name the method even in a free text, where "Cash" or "Visa" may be part of anything. */
     private static final Pattern CERTAIN = Pattern.compile(
@@ -28,12 +28,10 @@ enum PaymentMethod {
     /** Finds the method in the code or word that a bank has for the type of a payment. */
     static PaymentMethod ofType(String type) {
         String lower = type.toLowerCase(Locale.ROOT);
-        return type.isEmpty()
-                ? OTHER
-                : Stream.of(values())
-                        .filter(method -> method.words.matcher(lower).find())
-                        .findFirst()
-                        .orElse(OTHER);
+        return Stream.of(values())
+                .filter(method -> method != OTHER && method.words.matcher(lower).find())
+                .findFirst()
+                .orElse(OTHER);
     }
 
     static PaymentMethod ofText(String text) {

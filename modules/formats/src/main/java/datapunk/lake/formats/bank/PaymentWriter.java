@@ -17,7 +17,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Turns the payments of one file into records, and masks their account numbers.
@@ -50,13 +49,14 @@ final class PaymentWriter {
             "replaced by",
             FormerItem.ATTRIBUTE);
 
-    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\p{Cntrl}]+");
+    private static final char DELETE = 0x7f;
 
     private final Feed feed;
     private final Sink sink;
     private final ZonelessTimes times;
     private final Occurrences entries = new Occurrences();
     private final Occurrences amounts = new Occurrences();
+    private final BoundedCache<String, PaymentMethod> methods = new BoundedCache<>();
     private final AttributesBuilder attributes = new AttributesBuilder();
 
     PaymentWriter(Feed feed, ReadOptions options, Sink sink) {
@@ -88,8 +88,10 @@ final class PaymentWriter {
             attributes.putJson("occurrence", Integer.toString(occurrence));
         }
         Span span = findSpan(payment.paid.orElseGet(() -> new PaymentTime(payment.bookedOn)));
-        payment.others.forEach((name, value) ->
-                attributes.put(RESERVED.contains(name) ? "source " + name : account.mask(name), account.mask(value)));
+        payment.others.forEach((name, value) -> {
+            String stored = RESERVED.contains(name) ? "source " + name : account.mask(name);
+            attributes.put(stored, account.mask(value));
+        });
         sink.record(ItemRecord.of(feed, ObservationKind.PAYMENT, payment.position)
                 .span(span)
                 .key(entry, entries.add(entry))
@@ -121,8 +123,8 @@ final class PaymentWriter {
         attributes.put("format", format);
     }
 
-    private static PaymentMethod findMethod(Payment payment, String text) {
-        PaymentMethod method = PaymentMethod.ofType(payment.type);
+    private PaymentMethod findMethod(Payment payment, String text) {
+        PaymentMethod method = methods.get(payment.type, PaymentMethod::ofType);
         if (payment.isTransfer && method != PaymentMethod.FEE) {
             return PaymentMethod.TRANSFER;
         }
@@ -152,7 +154,18 @@ final class PaymentWriter {
                 .toPlainString();
     }
 
+    /** Turns each run of spaces and control characters into one space. */
     private static String tidy(String text) {
-        return SPACES.matcher(text).replaceAll(" ").strip();
+        var tidied = new StringBuilder(text.length());
+        boolean isAfterSpace = true;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean isSpace = c <= ' ' || c == DELETE || (c > DELETE && Character.isSpaceChar(c));
+            if (!isSpace || !isAfterSpace) {
+                tidied.append(isSpace ? ' ' : c);
+            }
+            isAfterSpace = isSpace;
+        }
+        return tidied.toString().strip();
     }
 }

@@ -4,6 +4,7 @@ import datapunk.lake.formats.ColumnRole;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.text.TextDecoder;
@@ -55,12 +56,11 @@ public final class QifReader extends StatementReader {
 
     @Override
     void readStatement(Content content, Sink sink) throws IOException {
-        new WrittenStatement(StatementDialect.QIF, content.options(), sink)
-                .read(
-                        content.bytes(),
-                        (bytes, passSink, entries) -> new QifFile(
-                                        new TextDecoder(content.options(), passSink), passSink, entries)
-                                .readAll(new StatementText(bytes)));
+        ReadOptions options = content.options();
+        new WrittenStatement(StatementDialect.QIF, options, sink).read(content.bytes(), (bytes, passSink, entries) -> {
+            var file = new QifFile(new TextDecoder(options, passSink), passSink, entries);
+            file.readAll(new StatementText(bytes));
+        });
     }
 
     /** Collects the lines of one entry, which means what the last line with an exclamation mark says. */
@@ -137,21 +137,18 @@ public final class QifReader extends StatementReader {
             var splits = new StringJoiner(" ");
             for (String line : lines) {
                 String value = line.substring(1).strip();
-                ColumnRole role = ROLES.get(line.charAt(0) == 'U' ? 'T' : line.charAt(0));
-                if (line.startsWith("S")
-                        || (splits.length() > 0
-                                && !OTHERS.containsKey(line.charAt(0))
-                                && (role == null || entry.values.containsKey(role)))) {
+                char code = line.charAt(0);
+                ColumnRole role = ROLES.get(code == 'U' ? 'T' : code);
+                boolean isNewField = OTHERS.containsKey(code) || (role != null && !entry.values.containsKey(role));
+                if (code == 'S' || (splits.length() > 0 && !isNewField)) {
                     splits.add(line);
                 } else if (role == ColumnRole.TEXT) {
-                    entry.values.merge(role, value, (first, second) -> first + "\n" + second);
+                    entry.addText(value);
                 } else if (role != null) {
                     entry.values.putIfAbsent(role, value);
                 } else if (!value.isEmpty()) {
-                    entry.others.merge(
-                            OTHERS.getOrDefault(line.charAt(0), line.substring(0, 1)),
-                            value,
-                            (first, second) -> first + ", " + second);
+                    String name = OTHERS.getOrDefault(code, String.valueOf(code));
+                    entry.others.merge(name, value, (first, second) -> first + ", " + second);
                 }
             }
             if (splits.length() > 0) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Reads the entries of a table or QIF file twice: to learn its {@link Notation}, and to write its payments. */
 final class WrittenStatement {
@@ -28,8 +27,9 @@ final class WrittenStatement {
     private final Notation notation;
     private final PaymentWriter writer;
     private final RunningBalance balances = new RunningBalance();
-    private final Map<String, BankAccount> accounts = new HashMap<>();
-    private final Map<String, Optional<ZoneId>> zones = new HashMap<>();
+    private final BoundedCache<String, BankAccount> accounts = new BoundedCache<>();
+    private final BoundedCache<String, Optional<ZoneId>> zones = new BoundedCache<>();
+    private final BoundedCache<List<String>, String> currencies = new BoundedCache<>();
     private final Map<ColumnMapping, String> formats = new HashMap<>();
 
     /** Finds the entries of a file. */
@@ -140,36 +140,36 @@ final class WrittenStatement {
         String symbol = WrittenAmount.parse(entry.get(role))
                 .map(WrittenAmount::currency)
                 .orElse("");
-        List<String> stated = Stream.of(
-                        entry.get(ColumnRole.CURRENCY),
-                        symbol,
-                        ColumnNames.findCurrency(entry.mapping.describe(role)),
-                        entry.currency)
-                .filter(text -> !text.isEmpty())
-                .toList();
+        String header = entry.mapping.getHeader(role);
+        String column = entry.get(ColumnRole.CURRENCY);
+        return currencies.get(
+                List.of(column, symbol, header, entry.currency),
+                _ -> chooseCurrency(List.of(column, symbol, ColumnNames.findCurrency(header), entry.currency)));
+    }
+
+    /** The first text that is certain wins, or else the first that is not empty. */
+    private String chooseCurrency(List<String> stated) {
         String best = stated.stream()
                 .filter(text -> Currencies.find(text).isPresent())
                 .findFirst()
-                .orElse(stated.isEmpty() ? "" : stated.getFirst());
+                .or(() -> stated.stream().filter(text -> !text.isEmpty()).findFirst())
+                .orElse("");
         return Currencies.choose(best, options, sink);
     }
 
     private BankAccount findAccount(WrittenEntry entry) {
         String stated = entry.get(ColumnRole.ACCOUNT).isEmpty() ? entry.account : entry.get(ColumnRole.ACCOUNT);
-        if (accounts.size() > Short.MAX_VALUE) {
-            accounts.clear();
-        }
-        return accounts.computeIfAbsent(stated, _ -> dialect.findAccount(stated, entry.mapping, options, sink));
+        return accounts.get(stated, _ -> dialect.findAccount(stated, entry.mapping, options, sink));
     }
 
     private PaymentTime applyZone(PaymentTime paid, String name) {
-        if (name.isEmpty() || paid.zone().isPresent() || zones.size() > Short.MAX_VALUE) {
+        if (name.isEmpty() || paid.zone().isPresent()) {
             return paid;
         }
         return new PaymentTime(
                 paid.day(),
                 paid.time(),
-                zones.computeIfAbsent(name, _ -> ZoneText.parse(name).stream().findFirst()));
+                zones.get(name, _ -> ZoneText.parse(name).stream().findFirst()));
     }
 
     private void describe(Payment payment, WrittenEntry entry) {
