@@ -9,16 +9,18 @@ import datapunk.lake.sample.TextTakeout;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * Imports a Takeout of N records, half visits to web pages and half notes in a file each, through a freshly started lake,
- * and compares with psql's binary COPY of the same rows into a table with the same indexes.
+ * and compares with psql's binary COPY of the same rows into a table with the same indexes. With {@code --payments}, it imports bank statements.
  */
 @Command(
         name = "records",
@@ -27,6 +29,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class RecordsBench extends ImportBench {
     private static final String TABLES = "'item', 'item_day', 'support', 'day_change'";
+    private static final int MAX_PAYMENTS = 1_000_000;
 
     @Option(names = "--records", defaultValue = "1000000", description = "Records (${DEFAULT-VALUE}).")
     private long records;
@@ -40,9 +43,47 @@ final class RecordsBench extends ImportBench {
             description = "Pairs of a cold import and the newer export; the median is used (${DEFAULT-VALUE}).")
     private int newLakes = 3;
 
+    @Option(
+            names = "--payments",
+            defaultValue = "0",
+            description = "Import statements with this many payments, and ten times as many, instead of the Takeout.")
+    private int payments;
+
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         check("--new-lakes", newLakes, 1, 99);
+        check("--payments", payments, 0, MAX_PAYMENTS);
+        if (payments > 0) {
+            measurePayments(folder, postgres);
+        } else {
+            measureTakeout(folder, postgres);
+        }
+    }
+
+    private void measurePayments(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        for (LongStatement format : LongStatement.values()) {
+            Cpu.Cost few = importStatement(folder, postgres, format, payments);
+            Cpu.Cost many = importStatement(folder, postgres, format, 10 * payments);
+            String prefix = "payments_" + format.name().toLowerCase(Locale.ROOT);
+            put(prefix + "_cpu_s", few.cpu());
+            put(prefix + "_tenfold_cpu_ratio", many.cpu() / few.cpu());
+            put(prefix + "_tenfold_wall_ratio", many.wall() / few.wall());
+        }
+    }
+
+    /** Measures the first import of a new lake. */
+    private Cpu.Cost importStatement(Path folder, PrivatePostgres postgres, LongStatement format, int count)
+            throws IOException, InterruptedException {
+        Path file = folder.resolve(format.nameFile());
+        write(file, out -> format.write(count, out));
+        try (var lake = startEmpty(folder, postgres, "new_lake", "", List.of())) {
+            return timed(count + " payments in " + format, lake, postgres, count, () -> lake.importFile(file));
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private void measureTakeout(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         Path zip = folder.resolve("takeout-first.zip");
         Path newer = folder.resolve("takeout-newer.zip");
         say("writing " + records + " records");

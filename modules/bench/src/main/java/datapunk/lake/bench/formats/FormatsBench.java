@@ -37,6 +37,7 @@ public final class FormatsBench implements Callable<Integer> {
     private static final double GOAL = 0.5;
     /** Formats with a small file for each record, which cost what opening the file does, or with a benchmark of their own. */
     private static final Set<String> SMALL = Set.of(
+            "bank-xlsx",
             "document",
             "eml",
             "google-fit-session",

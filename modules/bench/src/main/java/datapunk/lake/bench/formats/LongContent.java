@@ -34,13 +34,21 @@ final class LongContent {
         } else if (start.startsWith("{") || start.startsWith("[") || name.endsWith(".js")) {
             part = longestList(text);
             between = ",";
-        } else if (start.startsWith("<")) {
+        } else if (start.startsWith("<") || name.endsWith(".ofx")) {
             part = record(name, text);
         } else if (name.endsWith(".csv")) {
-            part[0] = text.indexOf('\n', text.startsWith("com.samsung") ? text.indexOf('\n') + 1 : 0) + 1;
+            part[0] = text.indexOf('\n', findHeader(name, text)) + 1;
             between = text.endsWith("\n") ? "" : "\n";
         }
         return repeated(text, part[0], part[1], between, bytes);
+    }
+
+    /** Some tables have a title above their header. */
+    private static int findHeader(String name, String text) {
+        if (name.equals("bank-csv.csv")) {
+            return text.indexOf("Buchungstag");
+        }
+        return text.startsWith("com.samsung") ? text.indexOf('\n') + 1 : 0;
     }
 
     private static byte[] repeated(String text, int from, int to, String between, int bytes) {
@@ -90,10 +98,12 @@ final class LongContent {
             case "enex" -> "note";
             case "kml" -> "Placemark";
             case "tcx" -> "Trackpoint";
-            default -> "Record";
+            case "ofx" -> "STMTTRN";
+            default -> name.startsWith("camt") ? "Ntry" : "Record";
         };
         String end = "</" + element + ">";
-        int first = text.indexOf("<" + element);
+        // In OFX, the entries are within an element whose name begins with theirs.
+        int first = text.indexOf("<" + element + (name.endsWith(".ofx") ? ">" : ""));
         return new int[] {first, text.indexOf(end, first) + end.length()};
     }
 }
