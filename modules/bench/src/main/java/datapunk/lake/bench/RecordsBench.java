@@ -62,23 +62,23 @@ final class RecordsBench extends ImportBench {
 
     private void measurePayments(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         for (LongStatement format : LongStatement.values()) {
-            Cpu.Cost few = importStatement(folder, postgres, format, payments);
-            Cpu.Cost many = importStatement(folder, postgres, format, 10 * payments);
+            Path file = folder.resolve(format.nameFile());
             String prefix = "payments_" + format.name().toLowerCase(Locale.ROOT);
-            put(prefix + "_cpu_s", few.cpu());
-            put(prefix + "_tenfold_cpu_ratio", many.cpu() / few.cpu());
-            put(prefix + "_tenfold_wall_ratio", many.wall() / few.wall());
-        }
-    }
-
-    /** Measures the first import of a new lake. */
-    private Cpu.Cost importStatement(Path folder, PrivatePostgres postgres, LongStatement format, int count)
-            throws IOException, InterruptedException {
-        Path file = folder.resolve(format.nameFile());
-        write(file, out -> format.write(count, out));
-        try (var lake = startEmpty(folder, postgres, "new_lake", "", List.of())) {
-            return timed(count + " payments in " + format, lake, postgres, count, () -> lake.importFile(file));
-        } finally {
+            write(file, out -> format.write(payments, out));
+            Cpu.Cost cold;
+            try (var lake = startEmpty(folder, postgres, "new_lake", "", List.of())) {
+                cold = importAndUndo(format + ", cold", lake, postgres, payments, file);
+                Cpu.Cost warm = timed(format + ", warm", lake, postgres, payments, () -> lake.importFile(file));
+                put(prefix + "_cold_cpu_s", cold.cpu());
+                put(prefix + "_warm_cpu_s", warm.cpu());
+            }
+            write(file, out -> format.write(10 * payments, out));
+            try (var lake = startEmpty(folder, postgres, "new_lake", "", List.of())) {
+                Cpu.Cost tenfold =
+                        timed(format + ", tenfold", lake, postgres, 10L * payments, () -> lake.importFile(file));
+                put(prefix + "_tenfold_cpu_ratio", tenfold.cpu() / cold.cpu());
+                put(prefix + "_tenfold_wall_ratio", tenfold.wall() / cold.wall());
+            }
             Files.delete(file);
         }
     }

@@ -20,6 +20,9 @@ class LongContentTest {
                 "<a><trkpt>1</trkpt><trkpt>1</trkpt><trkpt>2</trkpt></a>",
                 grown("f.gpx", "<a><trkpt>1</trkpt><trkpt>2</trkpt></a>"));
         assertEquals("h,i\n1,2\n1,2\n", grown("f.csv", "h,i\n1,2\n"));
+        assertEquals(
+                "H:1<STMTTRNRS><STMTTRN>1</STMTTRN><STMTTRN>1</STMTTRN></STMTTRNRS>",
+                grown("ofx.ofx", "H:1<STMTTRNRS><STMTTRN>1</STMTTRN></STMTTRNRS>"));
         assertEquals("BEGIN\nEND\nBEGIN\nEND\n", grown("f.ics", "BEGIN\nEND\n"));
     }
 }

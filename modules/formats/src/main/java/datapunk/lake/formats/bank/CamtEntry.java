@@ -8,6 +8,10 @@ import java.util.stream.Stream;
 /** One {@code Ntry} of a CAMT file. It is one payment, even if it is a batch of several transactions. */
 final class CamtEntry {
     private static final Set<String> PENDING = Set.of("PDNG", "INFO", "FUTR");
+
+    /** The paths whose texts a payment has in its own fields. */
+    private static final Set<String> READ = Set.of("Amt", "Amt/Ccy", "CdtDbtInd", "BookgDt/Dt");
+
     private static final String[] CREDITOR = listNamePaths("Cdtr");
     private static final String[] DEBTOR = listNamePaths("Dbtr");
 
@@ -81,7 +85,8 @@ final class CamtEntry {
     }
 
     private static void keep(Payment payment, String path, String text) {
-        if (!path.equals("Amt") && !path.equals("Amt/Ccy") && !path.endsWith("/Ustrd")) {
+        boolean isTitle = path.endsWith("/Nm") && text.equals(payment.counterparty);
+        if (!READ.contains(path) && !path.endsWith("/Ustrd") && !isTitle) {
             boolean isAccount = path.contains("Acct/Id/") || path.endsWith("PAN");
             payment.keep(path, isAccount ? AccountNumbers.maskField(text) : text);
         }
