@@ -64,8 +64,8 @@ record PaymentAccount(LakeUnderTest lake, String secret) {
 
     /** Calls an MCP tool, and returns its whole result. */
     JsonObject callTool(String name, String arguments) {
-        String message = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'%s','arguments':%s}}";
-        return json(200, send("POST", "/mcp", message.formatted(name, arguments)))
-                .getJsonObject("result");
+        String message = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'%s','arguments':%s}}"
+                .formatted(name, arguments);
+        return json(200, send("POST", "/mcp", message)).getJsonObject("result");
     }
 }

@@ -10,12 +10,17 @@ from (
            coalesce(i.attributes ->> 'bookedOn', to_char(i.t at time zone 'UTC', 'YYYY-MM-DD')) collate "C" as booked,
            coalesce(i.attributes ->> 'account', '') collate "C" as account
     from stream s
+    join item_day d on d.shard_key = $1 and d.stream = s.id and d.day > -2147483648
+    -- Rows need sorting only on a day that has more of them than keys.
     cross join lateral (
-        -- The same order as in item_shown.
-        select distinct on (t, id) t, id, title, body, attributes
+        select t, id, title, body, attributes
         from current_item
-        where shard_key = $1 and stream = s.id::int and t > '-infinity'
-        order by t, id, stated desc, payload desc
+        where d.n = d.keys and shard_key = $1 and stream = s.id::int and t between day_first(d.day) and day_last(d.day)
+        union all
+        (select distinct on (t, id) t, id, title, body, attributes
+         from current_item
+         where d.n <> d.keys and shard_key = $1 and stream = s.id::int and t between day_first(d.day) and day_last(d.day)
+         order by t, id, stated desc, payload desc) -- as in item_shown
     ) i
     where s.shard_key = $1 and s.kind = 'payment'
 ) p

@@ -2,7 +2,6 @@ package datapunk.lake.web.export;
 
 import datapunk.lake.model.Item;
 import datapunk.lake.web.export.RecordColumns.Column;
-import datapunk.lake.web.export.RecordColumns.Type;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class PaymentColumns {
     static final List<Column> ALL = List.of(
             createText("booked_on", "bookedOn"),
-            new Column("amount", Type.NUMBER, record -> readAmount((Item) record)),
+            new Column("amount", RecordColumns.Type.NUMBER, record -> readAmount((Item) record)),
             createText("currency", "currency"),
             createText("status", "status"),
             createText("account", "account"));
@@ -23,7 +22,7 @@ final class PaymentColumns {
     private PaymentColumns() {}
 
     private static Column createText(String name, String attribute) {
-        return new Column(name, Type.TEXT, record -> read((Item) record, attribute));
+        return new Column(name, RecordColumns.Type.TEXT, record -> read((Item) record, attribute));
     }
 
     private static @Nullable BigDecimal readAmount(Item item) {
