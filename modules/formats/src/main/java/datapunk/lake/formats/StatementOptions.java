@@ -28,7 +28,11 @@ public record StatementOptions(
     private static final int MAX_ACCOUNT_LENGTH = 60;
     private static final int DIGITS_OF_NUMBER = 5;
 
-    /** The role of one column. @param name its header, or its number as in {@code #3}; empty if no column has the role */
+    /**
+     * The role of one column.
+     *
+     * @param name its header, or its number as in {@code #3}; empty if no column has the role
+     */
     public record Column(ColumnRole role, String name) {}
 
     /** Writes columns as the value of the option. */
@@ -38,7 +42,11 @@ public record StatementOptions(
                 .collect(Collectors.joining(";"));
     }
 
-    /** Parses {@code booked=Date;amount=Amount}. @throws IllegalArgumentException with a message for the user */
+    /**
+     * Parses {@code booked=Date;amount=Amount}.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
     public static List<Column> parseColumns(String text) {
         if (text.length() > MAX_COLUMNS_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("Invalid columns. Use one line of at most 2,000 characters.");

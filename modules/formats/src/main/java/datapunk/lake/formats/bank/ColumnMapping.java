@@ -34,7 +34,9 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
     static ColumnMapping ofNames(List<String> header, ColumnNames names) {
         var mapping = new ColumnMapping(header, new EnumMap<>(ColumnRole.class));
         mapping.addByNames(names, EnumSet.allOf(ColumnRole.class));
-        if (mapping.has(ColumnRole.AMOUNT)) { // Some banks have it beside the columns for each side.
+        if (mapping.has(ColumnRole.DEBIT) && mapping.has(ColumnRole.CREDIT)) {
+            mapping.roles.remove(ColumnRole.AMOUNT); // Beside the two sides, it may lack its sign.
+        } else if (mapping.has(ColumnRole.AMOUNT)) {
             mapping.roles.keySet().removeAll(Set.of(ColumnRole.DEBIT, ColumnRole.CREDIT));
         }
         return mapping;
@@ -88,6 +90,18 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
                 roles.put(
                         role, role == ColumnRole.TEXT ? found.stream().sorted().toList() : found.subList(0, 1));
             }
+        }
+        if (wanted.contains(ColumnRole.SIGN)) {
+            addUnnamedSign();
+        }
+    }
+
+    /** Some banks write the letter for debit or credit behind the amount, in a column without a header. */
+    private void addUnnamedSign() {
+        int next = getColumn(ColumnRole.AMOUNT) + 1;
+        boolean isUnnamed = next < header.size() && header.get(next).isEmpty();
+        if (isUnnamed && !getHeader(ColumnRole.AMOUNT).isEmpty() && !isUsed(next)) {
+            roles.putIfAbsent(ColumnRole.SIGN, List.of(next));
         }
     }
 
@@ -152,7 +166,7 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
     /**
      * Whether only a bank would write these columns. A list of expenses also has a date, a text and an amount.
      *
-     * @param hasAccountAbove whether the titles name an account
+     * @param hasAccountAbove whether the titles name an account or its balance
      */
     boolean isCertain(BooleanSupplier hasAccountAbove) {
         if (!has(ColumnRole.BOOKED) || !hasText()) {
@@ -180,7 +194,7 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
                 .toList();
     }
 
-    /** Returns a header, or the number of its column if the option {@code columns} cannot name it. */
+    /** Returns a header, or the number of its column if the user's option cannot name it. */
     String nameColumn(int column) {
         String name = header.get(column);
         boolean isUnique = !name.isEmpty() && header.indexOf(name) == column && !name.startsWith("#");

@@ -73,7 +73,10 @@ final class ColumnNames {
     /** Returns a header in the form in which it is looked up. */
     static String toKey(String header) {
         String inner = removeBracket(header);
-        return simplify(inner.substring(0, inner.length() - findCurrency(header).length()));
+        int currency = findCurrency(header).length();
+        String name = inner.substring(0, inner.length() - currency);
+        return simplify(
+                currency > 0 && name.endsWith(" in ") ? name.substring(0, name.length() - "in ".length()) : name);
     }
 
     /** Rules out most rows quickly: every header has a name for the date. */
@@ -84,7 +87,11 @@ final class ColumnNames {
                         !cell.isEmpty() && !Character.isDigit(cell.charAt(0)) && known.contains(simplify(cell)));
     }
 
-    /** Lists the columns that may have a role, the best one first. @param keys the headers, from {@link #toKey} */
+    /**
+     * Lists the columns that may have a role, the best one first.
+     *
+     * @param keys the headers, from {@link #toKey}
+     */
     List<Integer> find(String role, List<String> keys) {
         List<String> known = names.getOrDefault(role, List.of());
         ToIntFunction<Integer> rank =

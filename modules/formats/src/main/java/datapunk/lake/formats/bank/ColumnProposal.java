@@ -74,6 +74,9 @@ final class ColumnProposal {
         if (ColumnNames.simplify(mapping.describe(ColumnRole.AMOUNT)).equals("value")) {
             mapping.roles().remove(ColumnRole.AMOUNT);
         }
+        // A header may mean something else in another language or at another bank.
+        removeUnless(ColumnRole.BOOKED, WrittenDate::isDate);
+        removeUnless(ColumnRole.SIGN, cell -> !isNumber(cell));
         boolean isAmountNamed = mapping.hasAmount();
         addFirst(ColumnRole.BOOKED, findColumns(WrittenDate::isDate));
         addFirst(ColumnRole.CURRENCY, findColumns(cell -> cell.matches("[A-Z]{3}") && Currencies.isCurrency(cell)));
@@ -89,6 +92,12 @@ final class ColumnProposal {
         return mapping.hasDateAndAmount() && (isAmountNamed || mapping.hasText())
                 ? Optional.of(mapping)
                 : Optional.empty();
+    }
+
+    private void removeUnless(ColumnRole role, Predicate<String> test) {
+        if (mapping.has(role) && listCells(mapping.getColumn(role)).noneMatch(test)) {
+            mapping.roles().remove(role);
+        }
     }
 
     private void addAmounts() {

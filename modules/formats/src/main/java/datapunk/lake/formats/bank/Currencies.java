@@ -82,7 +82,11 @@ final class Currencies {
         return decimals < 0 ? USUAL_DECIMALS : decimals;
     }
 
-    /** Returns the currency of an amount, and reports if the file does not name it. @param stated a code, a symbol or nothing */
+    /**
+     * Returns the currency of an amount, and reports if the file does not name it.
+     *
+     * @param stated a code, a symbol or nothing
+     */
     static String choose(String stated, ReadOptions options, Sink sink) {
         return find(stated).or(options.statement()::currency).orElseGet(() -> {
             if (stated.matches("[A-Z]{3,5}")) {

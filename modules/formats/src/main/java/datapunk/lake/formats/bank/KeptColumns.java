@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 final class KeptColumns {
     /** The roles whose cells are also kept as they are, because no field has all that they say. */
     private static final Set<ColumnRole> KEPT_ROLES = EnumSet.of(
+            ColumnRole.SIGN,
             ColumnRole.TYPE,
             ColumnRole.STATUS,
             ColumnRole.ID,

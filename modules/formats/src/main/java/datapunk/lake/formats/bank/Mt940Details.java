@@ -26,7 +26,11 @@ final class Mt940Details {
 
     private Mt940Details() {}
 
-    /** Adds the parts of the field to a payment. @param decode decodes a text after its lines are joined */
+    /**
+     * Adds the parts of the field to a payment.
+     *
+     * @param decode decodes a text after its lines are joined
+     */
     static void describe(Payment payment, List<String> lines, UnaryOperator<String> decode) {
         String joined = decode.apply(String.join("", lines));
         Matcher numbered = NUMBERED.matcher(joined);
@@ -49,7 +53,7 @@ final class Mt940Details {
     private static void readNumbered(Payment payment, String text, String separator) {
         var purpose = new StringBuilder();
         var name = new StringBuilder();
-        for (String part : text.substring(1).split(Pattern.quote(separator) + "(?=\\d\\d)")) {
+        for (String part : text.substring(1).split(Pattern.quote(separator) + "(?=\\d\\d)", -1)) {
             int number = Integer.parseInt(part, 0, 2, 10);
             String value = part.substring(2);
             if ((number >= 20 && number <= 29) || (number >= 60 && number <= 65)) {

@@ -181,16 +181,22 @@ final class Notation {
     /** A column of signs decides. Without one, the type may say "debit" or "credit", if no amount has a minus. */
     private Sign findSign(WrittenEntry entry, ColumnRole role, Sign written) {
         Sign stated = Sign.of(entry.get(ColumnRole.SIGN));
-        if (stated != Sign.NONE) {
+        if (stated != Sign.NONE && (written == Sign.NONE || isSignCertain(entry))) {
             return stated;
         }
         boolean isTypeSign = written == Sign.NONE && role == ColumnRole.AMOUNT && !amounts.hasMinus();
         return isTypeSign ? Sign.of(entry.get(ColumnRole.TYPE)) : written;
     }
 
+    /** A column that only lacks a header may mean something else. */
+    private static boolean isSignCertain(WrittenEntry entry) {
+        return !entry.mapping.getHeader(ColumnRole.SIGN).isEmpty() || !entry.mapping.hasHeader();
+    }
+
     /** Whether an amount has a minus although its column of signs says "credit". */
     static boolean hasConflictingSigns(WrittenEntry entry) {
         return Sign.of(entry.get(ColumnRole.SIGN)) == Sign.CREDIT
+                && isSignCertain(entry)
                 && WrittenAmount.parse(entry.get(ColumnRole.AMOUNT))
                         .filter(amount -> amount.sign() == Sign.MINUS && !amount.isZero())
                         .isPresent();

@@ -23,7 +23,10 @@ enum StatementDialect {
     private static final Set<String> MEMOS = Set.of("memo", "mémo", "nota", "promemoria");
     private static final int TABLE_NAME_LENGTH = 4;
 
+    @SuppressWarnings("ImmutableEnumChecker") // It is a record of constants.
     final Feed feed;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The names are only read.
     private final ColumnNames names;
 
     StatementDialect(Feed feed, ColumnNames names) {
@@ -35,7 +38,7 @@ enum StatementDialect {
      * Returns the mapping of a table that begins at this row. Without a header, the row is its first entry.
      *
      * @param columns the user's roles, if any
-     * @param hasAccountAbove whether the rows above name an account
+     * @param hasAccountAbove whether the rows above name an account or its balance
      */
     Optional<ColumnMapping> findMapping(List<String> row, List<Column> columns, BooleanSupplier hasAccountAbove) {
         if (row.stream().filter(cell -> !cell.isEmpty()).count() < 2) {

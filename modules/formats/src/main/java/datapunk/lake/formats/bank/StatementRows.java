@@ -8,6 +8,7 @@ import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.model.ElementNames;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,6 +41,8 @@ final class StatementRows {
     private KeptColumns keptColumns = new KeptColumns(new ColumnMapping(List.of(), Map.of()));
     private @Nullable ColumnMapping mapping;
     private @Nullable WrittenEntry previous;
+    private String lastDate = "";
+    private int usedColumns;
     private boolean isCardAccount;
 
     StatementRows(
@@ -58,9 +61,10 @@ final class StatementRows {
             if (mapping == null) {
                 findMapping(cells).ifPresentOrElse(this::begin, () -> readTitle(cells));
             }
-            if (mapping != null && readRow(mapping, cells)) {
-                // A last row is cut off if it lacks a cell with a role that the row before it has.
-                width = Math.min(cells.size(), mapping.findLastUsedColumn() + 1);
+            if (mapping != null) {
+                // A last row is cut off if it lacks a cell with a role that the entry before it has.
+                boolean isEntry = readRow(mapping, cells);
+                width = isEntry ? Math.min(cells.size(), usedColumns) : 0;
             }
         }
         flush();
@@ -73,7 +77,7 @@ final class StatementRows {
     }
 
     private Optional<ColumnMapping> findMapping(List<String> cells) {
-        return dialect.findMapping(cells, columns, () -> !titles.getAccount().isEmpty());
+        return dialect.findMapping(cells, columns, titles::hasAccountOrBalance);
     }
 
     private void begin(ColumnMapping found) {
@@ -86,6 +90,7 @@ final class StatementRows {
         mapping = found;
         isCardAccount = ColumnNames.simplify(found.describe(ColumnRole.ACCOUNT)).matches("(card|karte).*");
         keptColumns = new KeptColumns(found);
+        usedColumns = found.findLastUsedColumn() + 1;
     }
 
     /** Whether the user has said which column has a role. */
@@ -108,8 +113,10 @@ final class StatementRows {
         boolean hasDate = AccountNumbers.countDigits(date) > 0;
         String amounts = joinAmounts(entry);
         boolean hasAmount = AccountNumbers.countDigits(amounts) > 0;
-        boolean isTotal =
-                hasDate && hasAmount && WrittenDate.isDate(date) ? isDatedTotal(entry) : isTotal(entry, cells);
+        // Neighbours mostly share their day, which need not be parsed again.
+        boolean isDate = hasDate && (date.equals(lastDate) || WrittenDate.isDate(date));
+        lastDate = isDate ? date : lastDate;
+        boolean isTotal = (hasAmount && isDate) ? isDatedTotal(entry, cells) : isTotal(entry, cells);
         if (!isTotal && previous != null && date.isEmpty() && amounts.isEmpty() && hasText(entry)) {
             continueText(previous, entry);
             return false;
@@ -119,7 +126,7 @@ final class StatementRows {
             sink.count("totalRows");
         } else if (hasDate && mayBeShifted(current, cells)) {
             sink.reject("too-many-cells", "", entry.position, entry.fragment);
-        } else if (hasAmount || WrittenDate.isDate(date)) {
+        } else if (hasAmount || isDate) {
             previous = entry;
             return true;
         } else {
@@ -155,9 +162,20 @@ final class StatementRows {
     }
 
     /** A shop can be called "Total" or "New Balance", so a row with a date and an amount needs clearer words. */
-    private static boolean isDatedTotal(WrittenEntry entry) {
+    private static boolean isDatedTotal(WrittenEntry entry, List<String> cells) {
+        if (!hasText(entry)) {
+            return cells.stream().anyMatch(StatementRows::namesBalance);
+        }
         String text = entry.get(ColumnRole.TEXT);
-        Matcher total = TOTAL.matcher(text.isEmpty() ? entry.get(ColumnRole.COUNTERPARTY) : text);
+        return namesBalance(text.isEmpty() ? entry.get(ColumnRole.COUNTERPARTY) : text);
+    }
+
+    private static boolean namesBalance(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        if (!lower.contains("balance") && !lower.contains("saldo") && !lower.contains("kontostand")) {
+            return false;
+        }
+        Matcher total = TOTAL.matcher(text);
         if (!total.matches()) {
             return false;
         }

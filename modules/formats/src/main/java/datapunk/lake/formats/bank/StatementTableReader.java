@@ -53,7 +53,7 @@ public abstract class StatementTableReader extends StatementReader {
     private static boolean namesAccount(List<List<String>> rows) {
         var titles = new StatementTitles();
         rows.forEach(titles::add);
-        return !titles.getAccount().isEmpty();
+        return titles.hasAccountOrBalance();
     }
 
     @Override

@@ -9,16 +9,20 @@ import java.util.regex.Pattern;
 final class StatementTitles {
     private static final int MIN_ACCOUNT_DIGITS = 5;
     private static final Pattern LABELLED_ACCOUNT =
-            Pattern.compile("(?i)(?:account|konto|card|karte)[^\\d]{0,30}(\\d[\\d*xX -]{3,30}\\d)");
+            Pattern.compile("(?i)(?:account|konto|card|karte)[^\\d]{0,30}(\\d[\\d*•xX -]{3,30}\\d)");
     private static final Pattern LABELLED_CURRENCY =
             Pattern.compile("(?i:currency|währung|bewertet in)\\W+([A-Z]{3})\\b|\\d[.,]\\d\\d ?([A-Z]{3}\\b|€)");
 
+    private static final Pattern BALANCE = Pattern.compile("(?i)(?:alter |neuer )?(?:kontostand|saldo)\\b.*\\d");
+
+    private boolean hasBalance;
     private String account = "";
     private String currency = "";
 
     void add(List<String> cells) {
         String text = String.join(" ", cells);
         account = AccountNumbers.findIban(text).orElseGet(() -> account.isEmpty() ? findAccount(text) : account);
+        hasBalance |= BALANCE.matcher(text).lookingAt();
         Matcher code = LABELLED_CURRENCY.matcher(text);
         if (code.find()) {
             currency = Currencies.find(Objects.requireNonNullElse(code.group(1), code.group(2)))
@@ -30,6 +34,10 @@ final class StatementTitles {
         Matcher labelled = LABELLED_ACCOUNT.matcher(text);
         String number = labelled.find() ? labelled.group(1) : "";
         return AccountNumbers.countDigits(number) >= MIN_ACCOUNT_DIGITS && !WrittenDate.isDate(number) ? number : "";
+    }
+
+    boolean hasAccountOrBalance() {
+        return hasBalance || !account.isEmpty();
     }
 
     /** Returns the number of the account, or an empty text. */

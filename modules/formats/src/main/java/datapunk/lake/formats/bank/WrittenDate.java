@@ -16,6 +16,7 @@ final class WrittenDate {
     private static final int MAX_LENGTH = 40;
     private static final int COMPACT_DATE = "yyyymmdd".length();
     private static final int COMPACT_TIME = "yyyymmddhhmmss".length();
+    private static final int SERIAL_DIGITS = 5;
     private static final Pattern SERIAL = Pattern.compile("\\d{5}([.,]\\d{1,15})?");
 
     private WrittenDate() {}
@@ -27,7 +28,10 @@ final class WrittenDate {
 
     /** A spreadsheet may have saved a date as its number of days. */
     private static String replaceSerial(String date) {
-        if (!SERIAL.matcher(date).matches()) {
+        boolean startsWithDays = date.length() >= SERIAL_DIGITS
+                && Character.isDigit(date.charAt(2))
+                && Character.isDigit(date.charAt(SERIAL_DIGITS - 1));
+        if (!startsWithDays || !SERIAL.matcher(date).matches()) {
             return date;
         }
         CsvCell days = CsvCell.of(date.replace(',', '.'));

@@ -97,7 +97,7 @@ public final class DateOrder {
         return orders.size() == 1
                 ? orders.getFirst()
                 : orders.stream()
-                        .min(Comparator.comparing(customary(date)::indexOf))
+                        .min(Comparator.comparingInt(customary(date)::indexOf))
                         .orElseThrow();
     }
 

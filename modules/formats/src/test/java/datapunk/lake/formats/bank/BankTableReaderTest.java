@@ -111,6 +111,34 @@ class BankTableReaderTest {
     }
 
     @Test
+    void theSignMayStandInAColumnWithoutAHeader() {
+        var statement = ReadStatement.of("""
+                Buchungstag;Empfänger;IBAN;Kundenreferenz;Währung;Umsatz;
+                23.04.2024;Verein;;;EUR;12;S
+                23.04.2024;Ida;;;EUR;112;H
+                23.04.2024;Tom;;;EUR;-5;C
+                24.04.2024;;;Endsaldo;EUR;1.488,94;H
+                """);
+
+        assertEquals("-12.00, 112.00, -5.00", statement.list("amount"));
+    }
+
+    @Test
+    void twoSidesCountBeforeAnAmountAndAFooterIsNoTruncation() {
+        var statement = ReadStatement.of("""
+                Buchung;Text;Betrag;Belastung in CHF;Gutschrift in CHF
+                23.04.2024;Shop;3.20;3.20;
+                24.04.2024;Refund;9.00;;9.00
+                Disclaimer:
+                Ohne Gewähr""");
+
+        statement.assertPayments("""
+                2024-04-23 -3.20 CHF Shop |
+                2024-04-24 9.00 CHF Refund |""");
+        assertEquals(List.of(), statement.sink().partial);
+    }
+
+    @Test
     void positiveSpendingIsReportedUntilItIsMappedAsDebit() {
         String table = "Date,Description,Amount,Card No\n2024-04-03,A,$3.00,2226\n2024-04-04,B,$4.00,2226\n";
         var mapped = ReadStatement.of(table + "2024-04-05,C,$9.00 CR,2226\n", "columns", "booked=Date;debit=Amount");
@@ -161,6 +189,7 @@ class BankTableReaderTest {
     void aTableThatAnybodyMightWriteIsNoStatement() {
         assertFalse(ReadStatement.isStatement("Date,Description,Amount\n2024-04-03,Lunch,12.50\n"));
         assertFalse(ReadStatement.isStatement("Date,Name,Value\n2024-04-03,Weight,72.50\n"));
+        assertTrue(ReadStatement.isStatement("Neuer Kontostand;16,94\nDatum;Text;Betrag\n2024-04-03;Miete;-12,50\n"));
         assertTrue(ReadStatement.isStatement("Date,Description,Amount （EUR）,Balance\n2024-04-03,Lunch,-12.50,7.00\n"));
     }
 }

@@ -60,6 +60,13 @@ class ColumnProposalTest {
     }
 
     @Test
+    void theCellsCanContradictAKnownHeader() {
+        assertEquals(
+                "booked=Dag;amount=Soll/Haben;currency=Valuta;text=Text",
+                propose("Valuta;Dag;Soll/Haben;Text\nSEK;2024-04-21;-19,99;Shop\n"));
+    }
+
+    @Test
     void measurementsGetNoProposal() {
         assertEquals("", propose("Date,Value\n2024-04-21,72.50\n2024-04-22,72.25\n"));
         assertEquals("", propose("Date,Steps,Note\n2024-04-21,7250,Rain\n2024-04-22,9100,Sun\n"));

@@ -22,7 +22,7 @@ class OverlappingStatementsTest {
     private static final int DAYS = 20;
     private static final LocalDate FIRST_DAY = LocalDate.of(2023, 12, 22);
 
-    private record TruePayment(int number, LocalDate day, String amount, String name) {
+    record TruePayment(int number, LocalDate day, String amount, String name) {
         String describe() {
             return day + " " + amount + " " + name;
         }
