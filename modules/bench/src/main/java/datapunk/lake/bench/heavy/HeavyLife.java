@@ -71,11 +71,22 @@ public record HeavyLife(double share) {
         files.addAll(List.of(takeout, plays, scrobbles, photos, writeDocuments(folder.resolve("documents.zip"))));
         files.addAll(writeEmails(folder));
         files.add(writeSingleMessages(folder.resolve("codes.xml")));
+        files.add(writePayments(folder.resolve("statement.csv")));
         files.add(Files.writeString(folder.resolve("contact.vcf"), CONTACT));
         Instant start = firstDay().atStartOfDay(ZoneOffset.UTC).toInstant();
         files.addAll(
                 new ActivityExports(folder.resolve("activity"), start, Duration.ofDays(days()), this::scale).write());
         return files;
+    }
+
+    private Path writePayments(Path file) throws IOException {
+        int payments = scale(15_000);
+        var table = new StringBuilder("Account,Booking date,Payee,Amount,Currency\n");
+        for (int i = 0; i < payments; i++) {
+            LocalDate day = firstDay().plusDays((long) i * days() / payments);
+            table.append("Current," + day + ",Shop " + i % 300 + ",-" + i % 90 + ".50,EUR\n");
+        }
+        return Files.writeString(file, table);
     }
 
     /** The first emails of the period have over 5 kB each, and fill one page. A few older ones have attachments. */

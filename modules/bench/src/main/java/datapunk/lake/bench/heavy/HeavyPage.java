@@ -61,7 +61,8 @@ record HeavyPage(String address, boolean isBounded) {
             "browse/films",
             "browse/web",
             "browse/notes",
-            "browse/appointments");
+            "browse/appointments",
+            "payments");
 
     private static final List<String> SETTINGS = List.of(
             "add",
