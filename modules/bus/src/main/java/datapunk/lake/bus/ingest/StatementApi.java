@@ -19,7 +19,12 @@ public final class StatementApi {
 
     private StatementApi() {}
 
-    /** @param path as in the import report @param options read options; without {@code columns}, they are proposed */
+    /**
+     * Asks for a preview.
+     *
+     * @param path as in the import report
+     * @param options read options; without {@code columns}, they are proposed
+     */
     public record PreviewStatement(Owner owner, UUID id, String path, Map<String, String> options)
             implements BusMessage {
         public PreviewStatement {
@@ -28,7 +33,7 @@ public final class StatementApi {
     }
 
     /**
-     * What reading the table would give.
+     * The result of reading the table.
      *
      * @param rows its first payments
      * @param notes what the reader assumes
@@ -43,7 +48,7 @@ public final class StatementApi {
         }
     }
 
-    /** One column of the table. @param role empty if it has none */
+    /** One column of the table. Its role is empty if it has none. */
     public record PreviewColumn(String name, String role) {}
 
     /** One payment. */

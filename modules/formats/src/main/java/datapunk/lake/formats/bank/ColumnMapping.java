@@ -1,6 +1,7 @@
 package datapunk.lake.formats.bank;
 
 import datapunk.lake.formats.ColumnRole;
+import datapunk.lake.formats.StatementOptions;
 import datapunk.lake.formats.StatementOptions.Column;
 import datapunk.lake.model.hash.Sha256;
 import java.util.ArrayList;
@@ -200,7 +201,17 @@ record ColumnMapping(List<String> header, Map<ColumnRole, List<Integer>> roles) 
         boolean isUnique = !name.isEmpty() && header.indexOf(name) == column && !name.startsWith("#");
         boolean fitsOption =
                 name.length() <= MAX_NAME && name.chars().noneMatch(c -> c == ';' || Character.isISOControl(c));
-        return isUnique && fitsOption ? name : "#" + (column + 1);
+        boolean mayBeAccount = !AccountNumbers.maskStrictly(name).equals(name);
+        return isUnique && fitsOption && !mayBeAccount ? name : "#" + (column + 1);
+    }
+
+    /** Returns a hash of the layout and the roles. */
+    String computeMeaning() {
+        return new Sha256()
+                .add(computeLayout() + StatementOptions.format(toColumns()))
+                .id()
+                .toString()
+                .substring(0, LAYOUT_LENGTH);
     }
 
     /** Returns a hash of the headers, which is the same for all exports of one kind, whatever their order. */

@@ -41,7 +41,6 @@ final class PaymentWriter {
             "originalAmount",
             "originalCurrency",
             "format",
-            "occurrence",
             "allDay",
             "floating",
             "utcAssumed",
@@ -55,7 +54,6 @@ final class PaymentWriter {
     private final Sink sink;
     private final ZonelessTimes times;
     private final Occurrences entries = new Occurrences();
-    private final Occurrences amounts = new Occurrences();
     private final BoundedCache<String, PaymentMethod> methods = new BoundedCache<>();
     private final AttributesBuilder attributes = new AttributesBuilder();
 
@@ -83,10 +81,6 @@ final class PaymentWriter {
         String entry = ItemRecord.key(sum, hasUniqueId ? "" : payment.bookedOn, text);
 
         addFields(payment, format, counterparty + " " + purpose);
-        int occurrence = amounts.add(sum + payment.bookedOn);
-        if (occurrence > 1) {
-            attributes.putJson("occurrence", Integer.toString(occurrence));
-        }
         Span span = findSpan(payment.paid.orElseGet(() -> new PaymentTime(payment.bookedOn)));
         payment.others.forEach((name, value) -> {
             String stored = RESERVED.contains(name) ? "source " + name : account.mask(name);

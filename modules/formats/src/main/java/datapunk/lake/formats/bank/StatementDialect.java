@@ -84,8 +84,9 @@ enum StatementDialect {
         return this == PAYPAL && (name.isEmpty() || name.equals("PayPal"));
     }
 
+    /** Two mappings of one table give a payment different keys, so they count as two formats. */
     String nameFormat(ColumnMapping mapping) {
-        return this == BANK ? "table-" + mapping.computeLayout() : name().toLowerCase(Locale.ROOT);
+        return this == BANK ? "table-" + mapping.computeMeaning() : name().toLowerCase(Locale.ROOT);
     }
 
     /** PayPal lists authorisations as memos, and repeats a payment for each item of its basket, without a net amount. */

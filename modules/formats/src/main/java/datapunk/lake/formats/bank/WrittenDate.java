@@ -19,6 +19,9 @@ final class WrittenDate {
     private static final int SERIAL_DIGITS = 5;
     private static final Pattern SERIAL = Pattern.compile("\\d{5}([.,]\\d{1,15})?");
 
+    /** The parser skips unknown words, so it would find three numbers in {@code tx_9T1N1} or {@code INV-1-2-2024}. */
+    private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z]+[-_#]?\\d|\\d+[A-Za-z]+\\d");
+
     private WrittenDate() {}
 
     /** Prepares a date for the parser. Some tables have OFX's times, as in {@code 20091224120000[0:GMT]}, which are filler. */
@@ -60,6 +63,8 @@ final class WrittenDate {
                 || (parser.numericDate().isPresent()
                         && (parser.reorder(Order.MONTH_DAY_YEAR) || parser.reorder(Order.YEAR_MONTH_DAY)));
         return isValid
+                && !(parser.numericDate().isPresent()
+                        && IDENTIFIER.matcher(cell).lookingAt())
                 && PaymentTime.of(parser).isPlausible()
                 && (isNumber || WrittenAmount.parse(cell).isEmpty());
     }

@@ -67,6 +67,13 @@ class ColumnProposalTest {
     }
 
     @Test
+    void anIdWithThreeNumbersIsNoDate() {
+        assertEquals(
+                "booked=made;amount=amount;text=description",
+                propose("id,invoice,made,amount,description\ntx_9Tz1NG1,INV-1-2-2024,15Jan2024,-10,Tesco\n"));
+    }
+
+    @Test
     void measurementsGetNoProposal() {
         assertEquals("", propose("Date,Value\n2024-04-21,72.50\n2024-04-22,72.25\n"));
         assertEquals("", propose("Date,Steps,Note\n2024-04-21,7250,Rain\n2024-04-22,9100,Sun\n"));

@@ -28,10 +28,10 @@ public final class StatementMappings {
     private @Nullable List<StatementReading> earlier;
     private TableChoice last = new TableChoice("", Map.of(), false);
 
-    /** @param isInherited whether some options come from another file */
+    /** The options of a table, and whether some of them come from another file. */
     private record TableChoice(String path, Map<String, String> options, boolean isInherited) {}
 
-    /** @param store lists the account's readings of statements, the newest first */
+    /** Creates the mappings of an import. The store lists the account's readings of statements, the newest first. */
     public StatementMappings(FileOptions given, Supplier<List<StatementReading>> store) {
         this.given = given;
         this.store = store;
