@@ -61,6 +61,7 @@ const plainNote = (message: string): string =>
   message
     .replace(/ ?Use --(?:zone|date-order|encoding|currency|account-name|decimal-mark)\b[^.]*\./g, '')
     .replace(/, or use --encoding auto/g, '')
+    .replace(/Use --columns with an empty account= if[^.]*\./, 'If they are the counterparties’, choose “Not used” for their column.')
     .replace('Use --columns with the role debit if they are spending.', 'If they are spending, choose “Money out” for their column.')
     .replace(/--(zone|date-order|encoding|columns|currency|account-name|decimal-mark)\b/g, (_, flag: keyof typeof OPTIONS) => `“${w.add.options.names[OPTIONS[flag]]}”`)
 
