@@ -101,7 +101,9 @@ final class ContentDispatcher {
         Optional<FormatReader> found = statements
                 .chooseReader(readers.find(head, lastReader), path, head, level)
                 .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
-                .or(() -> level.isAmongOthers() ? readers.lastResort() : readers.findLastResort(head));
+                .or(() -> level.isAmongOthers() || statements.isPossibleWorkbook(path, head)
+                        ? readers.lastResort()
+                        : readers.findLastResort(head));
         if (found.isEmpty()) {
             reportUnread(path, size, head, level);
             in.closeHead();

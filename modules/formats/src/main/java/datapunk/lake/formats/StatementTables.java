@@ -57,9 +57,7 @@ final class StatementTables {
         if (proposals == MAX_PROPOSALS || !(isTrack || (reader.isLastResort() && hasTableName(path)))) {
             return false;
         }
-        Optional<TableOutline> table = readers.stream()
-                .flatMap(mapped -> mapped.outline(head, List.of()).stream())
-                .findFirst();
+        Optional<TableOutline> table = findProposal(head);
         boolean isLikely =
                 table.stream().flatMap(found -> found.headers().stream()).anyMatch(MONEY.asPredicate());
         if (table.isPresent() && (isLikely || !isTrack)) {
@@ -68,5 +66,18 @@ final class StatementTables {
                     + StatementOptions.format(table.get().columns()) + "\n" + path);
         }
         return isLikely;
+    }
+
+    /** Whether a workbook that would be refused on its own may be a statement. As a document, it gets a proposal. */
+    boolean isPossibleWorkbook(String path, ContentHead head) {
+        return hasTableName(path)
+                && ZippedDocument.matches(head)
+                && findProposal(head).isPresent();
+    }
+
+    private Optional<TableOutline> findProposal(ContentHead head) {
+        return readers.stream()
+                .flatMap(mapped -> mapped.outline(head, List.of()).stream())
+                .findFirst();
     }
 }

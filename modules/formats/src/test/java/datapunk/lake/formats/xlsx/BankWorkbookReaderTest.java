@@ -4,12 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.formats.CollectingSink;
+import datapunk.lake.formats.FileWalker;
+import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
+import datapunk.lake.model.ElementNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BankWorkbookReaderTest {
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -24,6 +32,10 @@ class BankWorkbookReaderTest {
     }
 
     private static CollectingSink read(String... sheets) {
+        return CollectingSink.of(new BankWorkbookReader(), write(sheets));
+    }
+
+    private static byte[] write(String... sheets) {
         var names = new StringBuilder();
         var relations = new StringBuilder();
         String root = "<Relationship Id='r' Type='" + RELATIONS + "/officeDocument' Target='xl/workbook.xml'/>";
@@ -40,7 +52,7 @@ class BankWorkbookReaderTest {
         parts.addAll(List.of(
                 "xl/workbook.xml", "<workbook xmlns:r='" + RELATIONS + "'><sheets>" + names + "</sheets></workbook>"));
         parts.addAll(List.of("xl/_rels/workbook.xml.rels", "<Relationships>" + relations + "</Relationships>"));
-        return CollectingSink.of(new BankWorkbookReader(), TestArchives.zip(parts.toArray()));
+        return TestArchives.zip(parts.toArray());
     }
 
     @Test
@@ -49,6 +61,21 @@ class BankWorkbookReaderTest {
 
         assertEquals(2, sink.items().stream().map(item -> item.key()).distinct().count());
         assertTrue(sink.assumptions.contains("Sheets without a statement were not read."), sink.assumptions::toString);
+    }
+
+    @Test
+    void aWorkbookThatMayBeAStatementIsNotRefused(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.write(folder.resolve("a.xlsx"), write(toSheet("Jour;Libellé;Montant", "2024-04-03;Café;-3.20")));
+        var visitor = new RecordingVisitor();
+
+        new FileWalker(FormatReaders.standard()).walk(file, "a.xlsx", visitor);
+
+        assertEquals("document", visitor.item("a.xlsx").format());
+        assertEquals(
+                1,
+                visitor.all()
+                        .counted(ElementNames.POSSIBLE_STATEMENT + "booked=Jour;amount=Montant;text=Libellé\na.xlsx"));
     }
 
     @Test
