@@ -3,6 +3,7 @@ package datapunk.lake.store.deletion;
 import datapunk.lake.model.export.ExportLayout;
 import java.util.Collection;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Tells from the ledger whether a reader passed over data without rejecting it. It uses what released readers have
@@ -34,7 +35,7 @@ final class SkippedParts {
             "outlook-msg",
             ExportLayout.ORIGINALS);
 
-    /** The counts of shortened texts, of Wi-Fi scans, and of the settings and commands of OwnTracks. */
+    /** The counts of shortened texts, of Wi-Fi scans, of the settings of OwnTracks, and of entries that are no payments. */
     private static final Set<String> SKIPPED_ELEMENTS = Set.of(
             "texts_cut",
             "truncatedMessages",
@@ -45,9 +46,13 @@ final class SkippedParts {
             "wifiScans",
             "type_configuration",
             "type_cmd",
-            "type_dump");
+            "type_dump",
+            "trades",
+            "otherEntries",
+            "voidEntries");
 
-    private static final String SKIPPED_SHEETS = "Sheets without latitude and longitude columns were not read";
+    private static final Pattern SKIPPED_SHEETS =
+            Pattern.compile("Sheets without (latitude and longitude columns|a statement) were not read");
 
     private SkippedParts() {}
 
@@ -55,6 +60,6 @@ final class SkippedParts {
     static boolean exist(String format, Collection<String> elements, String message) {
         return UNCOUNTED_FORMATS.contains(format)
                 || elements.stream().anyMatch(SKIPPED_ELEMENTS::contains)
-                || message.contains(SKIPPED_SHEETS);
+                || SKIPPED_SHEETS.matcher(message).find();
     }
 }
