@@ -84,8 +84,9 @@
       {#each preview.rows as row, index (index)}
         <li>
           <span class="dim num">{date(row.bookedOn)}</span>
-          <span>{row.counterparty} <span class="dim">{row.purpose}</span></span>
+          <span>{row.counterparty}</span>
           <span class="num">{describeAmount(row)}</span>
+          {#if row.purpose}<span class="dim purpose">{row.purpose}</span>{/if}
         </li>
       {/each}
     </ul>
@@ -129,8 +130,13 @@
   li {
     display: grid;
     grid-template-columns: max-content minmax(0, 1fr) max-content;
-    gap: var(--s12);
+    gap: 0 var(--s12);
     padding-block: var(--s8);
+  }
+
+  .purpose {
+    grid-column: 2 / -1;
+    font: var(--t13);
   }
 
   button {
