@@ -46,7 +46,7 @@ public final class BrowserSession implements AutoCloseable {
 
     /** Waits for the next frame: the page reacts to a new address shortly after the browser has opened it. */
     private static final String DRAWN_AGAIN =
-            "() => new Promise(done => requestAnimationFrame(() => setTimeout(done)))";
+            "() => new Promise(done => requestAnimationFrame(() => setTimeout(done, 0, true)))";
 
     /** The pages of share links and of the sign-in callback have no routes, and so no {@code data-drawn}. */
     private static final String IS_DRAWN = """
@@ -116,7 +116,7 @@ public final class BrowserSession implements AutoCloseable {
     /** Opens an address within the page, such as {@code #/add}, and waits until everything is drawn. */
     public BrowserSession go(String hash) {
         page.navigate(lake + "/" + hash);
-        page.evaluate(DRAWN_AGAIN);
+        page.waitForFunction(DRAWN_AGAIN); // Unlike evaluate, this survives the reload of a member's first page.
         return awaitIdle();
     }
 
