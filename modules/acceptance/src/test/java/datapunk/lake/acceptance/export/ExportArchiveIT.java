@@ -147,8 +147,13 @@ class ExportArchiveIT {
             case "privacy_zone" -> ",id";
             default -> "";
         };
+        // An export adds one attribute to each version that another one replaces.
+        String row = table.equals("item") ? """
+                case when attributes -> 'replaced by' is null then to_jsonb(x)
+                     else to_jsonb(x) || jsonb_build_object('attributes', attributes - 'replaced by', 'stated', stated - 1) end
+                """ : "to_jsonb(x)";
         return lake.database()
-                .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (to_jsonb(x)"
+                .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (" + row
                         + " - '{shard_key,number,readings,contents,uploads,created" + ofTable
                         + "}'::text[])::text as r from "
                         + table
