@@ -16,6 +16,7 @@
   import NotebookText from '@lucide/svelte/icons/notebook-text'
   import Phone from '@lucide/svelte/icons/phone'
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
+  import Ticket from '@lucide/svelte/icons/ticket'
   import UserRound from '@lucide/svelte/icons/user-round'
   import Wallet from '@lucide/svelte/icons/wallet'
   import { untrack } from 'svelte'
@@ -59,7 +60,7 @@
   const PHOTO_COLUMNS = 4
 
   const ICONS: Record<Family, typeof Mail> = {
-    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, payment: Wallet, install: AppWindow, measure: Gauge, place: MapPin,
+    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, payment: Wallet, booking: Ticket, install: AppWindow, measure: Gauge, place: MapPin,
   }
   const iconOf = (e: Entry) => (e.session ? Music : ICONS[familyOf(e)])
   const roomy = $derived(isRoomy(day ?? [entries]))

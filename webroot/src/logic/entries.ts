@@ -2,11 +2,11 @@ import type { Entry } from '../api/types'
 import type { Part } from './story'
 
 /** Groups of entries that are told alike. */
-export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'payment' | 'install' | 'measure' | 'place'
+export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'payment' | 'booking' | 'install' | 'measure' | 'place'
 
 const FAMILIES: Record<string, Family> = {
   media: 'photo', message: 'mail', chat: 'chat', call: 'call', post: 'post', note: 'note', event: 'event', task: 'task', workout: 'workout', sleep: 'sleep', watch: 'watch',
-  web_visit: 'web', search: 'web', app_use: 'web', purchase: 'purchase', payment: 'payment', install: 'install', measure: 'measure',
+  web_visit: 'web', search: 'web', app_use: 'web', purchase: 'purchase', payment: 'payment', booking: 'booking', install: 'install', measure: 'measure',
 }
 
 /** An entry of a day's list. With `chat`, it is the first of its conversation on that day, and stands for them all. */

@@ -25,6 +25,7 @@ export const EXPORTS = {
   search: TABLES,
   purchase: TABLES,
   payment: TABLES,
+  booking: TABLES,
   items: ['csv', 'geojson', 'ndjson', 'parquet'],
 } as const
 export type Export = keyof typeof EXPORTS

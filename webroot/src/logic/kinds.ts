@@ -13,7 +13,7 @@ export interface KindRow {
 /** The codes of the records that are counted together under one name, the most telling first. */
 const COUNTED = {
   photo: ['media'], album: ['album'], mail: ['message'], chat: ['chat'], call: ['call'], post: ['post'], document: ['document'], note: ['note'], event: ['event'], task: ['task'], contact: ['contact'],
-  workout: ['workout'], sleep: ['sleep'], web: ['web_visit', 'search'], watch: ['watch'], app: ['app_use'], purchase: ['purchase'], payment: ['payment'], install: ['install'], measure: ['measure'],
+  workout: ['workout'], sleep: ['sleep'], web: ['web_visit', 'search'], watch: ['watch'], app: ['app_use'], purchase: ['purchase'], payment: ['payment'], booking: ['booking'], install: ['install'], measure: ['measure'],
 }
 
 const sumOf = (codes: string[], records: Record<string, number>): number => codes.reduce((sum, code) => sum + (records[code] ?? 0), 0)

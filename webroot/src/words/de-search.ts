@@ -35,7 +35,7 @@ export const search: typeof en = {
     message: ['E-Mail', 'E-Mails'], note: ['Notiz', 'Notizen'], event: ['Termin', 'Termine'], task: ['Aufgabe', 'Aufgaben'], contact: ['Kontakt', 'Kontakte'], document: ['Dokument', 'Dokumente'],
     chat: ['Chatnachricht', 'Chatnachrichten'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'], listening: ['Wiedergabe', 'Musik'], films: ['Film oder Video', 'Filme und Videos'],
     media: ['Foto', 'Fotos'], web_visit: ['Webseite', 'Webseiten'], search: ['Suchanfrage', 'Suchanfragen'], watch: ['Song oder Video', 'Musik und Videos'], app_use: ['App-Aktivität', 'App-Aktivität'],
-    purchase: ['Kauf', 'Käufe'], payment: ['Zahlung', 'Zahlungen'], install: ['Installierte App', 'Installierte Apps'], workout: ['Training', 'Trainings'], sleep: ['Schlaf', 'Schlaf'], measure: ['Messwert', 'Andere Messwerte'],
+    purchase: ['Kauf', 'Käufe'], payment: ['Zahlung', 'Zahlungen'], booking: ['Buchung', 'Buchungen'], install: ['Installierte App', 'Installierte Apps'], workout: ['Training', 'Trainings'], sleep: ['Schlaf', 'Schlaf'], measure: ['Messwert', 'Andere Messwerte'],
     memory: ['Album oder Reisebericht', 'Alben und Reiseberichte'], stay: ['Importierter Besuch', 'Importierte Besuche'], move: ['Importierte Route', 'Importierte Routen'], path: ['Aufzeichnung', 'Aufzeichnungen'],
     device_state: ['Gerät', 'Geräte'], access: ['Kontozugriff', 'Kontozugriffe'], calendar: ['Termin oder Kontakt', 'Termine und Kontakte'],
   },

@@ -207,6 +207,7 @@ export const settings: typeof import('./en-settings').settings = {
     search: 'Suchanfragen',
     purchase: 'Käufe',
     payment: 'Zahlungen',
+    booking: 'Buchungen',
     items: 'Alles außer Punkten und Messwerten',
   },
   formats: {

@@ -313,6 +313,7 @@ export const add = {
     web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes, PDFs, office and text files' },
     money: { name: 'Payments', within: 'payments', about: 'Bank and card statements, PayPal and Revolut' },
+    bookings: { name: 'Bookings', within: 'bookings', about: 'Flights, trains, hotels and tickets from emails and Wallet passes' },
     music: { name: 'Music', within: 'music', about: 'Music, podcasts and audiobooks' },
     films: { name: 'Films and videos', within: 'films and videos', about: 'What you have watched' },
     notes: { name: 'Notes', within: 'notes', about: 'Imported notes' },

@@ -36,7 +36,7 @@ export const search = {
     message: ['Email', 'Emails'], note: ['Note', 'Notes'], event: ['Appointment', 'Appointments'], task: ['Task', 'Tasks'], contact: ['Contact', 'Contacts'], document: ['Document', 'Documents'],
     chat: ['Chat message', 'Chat messages'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music'], films: ['Film or video', 'Films and videos'],
     media: ['Photo', 'Photos'], web_visit: ['Web page', 'Web pages'], search: ['Search', 'Searches'], watch: ['Song or video', 'Music and videos'], app_use: ['App activity', 'App activity'],
-    purchase: ['Purchase', 'Purchases'], payment: ['Payment', 'Payments'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Other measurements'],
+    purchase: ['Purchase', 'Purchases'], payment: ['Payment', 'Payments'], booking: ['Booking', 'Bookings'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Other measurements'],
     memory: ['Album or journey', 'Albums and journeys'], stay: ['Imported visit', 'Imported visits'], move: ['Imported route', 'Imported routes'], path: ['Track', 'Tracks'],
     device_state: ['Device', 'Devices'], access: ['Account access', 'Account access'], calendar: ['Appointment or contact', 'Appointments and contacts'],
   } as Record<string, [one: string, many: string]>,

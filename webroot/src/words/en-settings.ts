@@ -209,6 +209,7 @@ export const settings = {
     search: 'Searches',
     purchase: 'Purchases',
     payment: 'Payments',
+    booking: 'Bookings',
     items: 'All records except points and measurements',
   },
   formats: {

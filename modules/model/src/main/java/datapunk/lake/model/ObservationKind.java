@@ -67,6 +67,8 @@ public enum ObservationKind implements SelectableKind {
     POST,
     /** Money that left or entered an account. */
     PAYMENT,
+    /** A reserved seat, room, table or car. It is a plan, and says nothing about where the person was. */
+    BOOKING,
     /** Heartbeats per minute. */
     HEART_RATE("1/min"),
     /** Heartbeats per minute at rest. */
@@ -119,7 +121,7 @@ public enum ObservationKind implements SelectableKind {
     /** What happened at some moment and is told beside where somebody was. */
     public static final Set<ObservationKind> ENTRIES = Collections.unmodifiableSet(EnumSet.of(
             WORKOUT, NOTE, WEB_VISIT, SEARCH, WATCH, APP_USE, MESSAGE, EVENT, TASK, MEDIA, PURCHASE, INSTALL, SLEEP,
-            MEASURE, CHAT, CALL, POST, PAYMENT));
+            MEASURE, CHAT, CALL, POST, PAYMENT, BOOKING));
 
     private final String code = name().toLowerCase(Locale.ROOT);
     private final String unit;
@@ -167,8 +169,20 @@ public enum ObservationKind implements SelectableKind {
      */
     public boolean isTimedByDevice() {
         return switch (this) {
-            case EVENT, TASK, CONTACT, DOCUMENT, MEDIA, MEMORY, MESSAGE, NOTE, PURCHASE, CHAT, CALL, POST, PAYMENT ->
-                false;
+            case EVENT,
+                    TASK,
+                    CONTACT,
+                    DOCUMENT,
+                    MEDIA,
+                    MEMORY,
+                    MESSAGE,
+                    NOTE,
+                    PURCHASE,
+                    CHAT,
+                    CALL,
+                    POST,
+                    PAYMENT,
+                    BOOKING -> false;
             default -> true;
         };
     }

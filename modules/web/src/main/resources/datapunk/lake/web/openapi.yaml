@@ -7737,6 +7737,7 @@ components:
         - call
         - post
         - payment
+        - booking
     Feature:
       type: object
       required: [type, geometry, properties]
@@ -9249,11 +9250,11 @@ components:
     DataKind:
       type: string
       description: A kind of data. `GET /api/kinds` lists what each includes.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money]
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, bookings]
     SelectedKind:
       type: string
       description: A kind of data, or a part of one. `music` and `films` belong to `web`, and `notes` to `documents`.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, music, films, notes]
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, bookings, music, films, notes]
     KindsCounted:
       type: object
       required: [records, placeFiles, quarantined]

@@ -35,7 +35,7 @@ record Belongings(Account member, TestDatabase database) {
                 account.own(
                                 "POST /api/keys",
                                 "{'name':'Assistant','kinds':['places','health','photos','mail','calendar',"
-                                        + "'chats','posts','contacts','web','documents','devices','money']}")
+                                        + "'chats','posts','contacts','web','documents','devices','money','bookings']}")
                         .at("/key"));
         addShareLinks(account, "{'live':true}", "{'live':true}");
         account.put("phoneKey", addDevice(account, "Phone").at("/key"));

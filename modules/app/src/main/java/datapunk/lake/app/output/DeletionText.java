@@ -99,6 +99,7 @@ public final class DeletionText {
                             case "chats" -> "chat record";
                             case "posts" -> "post";
                             case "money" -> "payment";
+                            case "bookings" -> "booking";
                             case "documents" -> "document";
                             case "appointments" -> "appointment";
                             case "contacts" -> "contact";

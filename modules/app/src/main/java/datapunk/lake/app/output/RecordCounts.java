@@ -34,6 +34,7 @@ final class RecordCounts {
             new Noun("app activity", "app activities", List.of("app_use")),
             new Noun("purchase", "purchase"),
             new Noun("payment", "payment"),
+            new Noun("booking", "booking"),
             new Noun("app installed", "apps installed", List.of("install")),
             new Noun("measurement", "measure"));
 

@@ -42,11 +42,13 @@ public enum KindGroup {
     /** Settings, battery and apps of devices, and who used an account from where. */
     DEVICES,
     /** Payments from bank and card statements. */
-    MONEY;
+    MONEY,
+    /** Flights, trains, hotels, tickets and other reservations. */
+    BOOKINGS;
 
     /** All codes, for help texts. An annotation needs a constant, so a test keeps it complete. */
     public static final String HELP = "places, health, photos, mail, chats, posts, appointments, contacts,"
-            + " calendar (appointments and contacts), web, documents, devices, money";
+            + " calendar (appointments and contacts), web, documents, devices, money, bookings";
 
     private static final Set<KindGroup> CALENDAR_PARTS = Set.of(APPOINTMENTS, CONTACTS);
 
@@ -59,6 +61,7 @@ public enum KindGroup {
             case CHAT, CALL -> CHATS;
             case POST -> POSTS;
             case PAYMENT -> MONEY;
+            case BOOKING -> BOOKINGS;
             case EVENT, TASK -> APPOINTMENTS;
             case CONTACT -> CONTACTS;
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;

@@ -114,7 +114,8 @@ public final class Documents {
                     item.files().getFirst().text());
         }
         boolean isProse = switch (item.kind()) {
-            case MESSAGE, POST, NOTE, EVENT, TASK, DOCUMENT, WEB_VISIT, SEARCH, WATCH, PURCHASE, APP_USE -> true;
+            case MESSAGE, POST, NOTE, EVENT, TASK, DOCUMENT, WEB_VISIT, SEARCH, WATCH, PURCHASE, BOOKING, APP_USE ->
+                true;
             case MEDIA, WORKOUT -> !item.texts().body().isEmpty();
             default -> false;
         };

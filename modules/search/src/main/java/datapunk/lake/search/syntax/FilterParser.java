@@ -89,11 +89,13 @@ public final class FilterParser {
             "post",
             "tweets beitrage",
             "payment",
-            "payments zahlungen umsatze"));
+            "payments zahlungen umsatze",
+            "booking",
+            "bookings buchungen"));
 
     /** More words that name a kind after {@code kind:}. */
-    private static final Map<String, String> OPERANDS =
-            kinds(Map.of("payment", "payments zahlung zahlungen umsatze", "money", "geld"));
+    private static final Map<String, String> OPERANDS = kinds(Map.of(
+            "payment", "payments zahlung zahlungen umsatze", "money", "geld", "booking", "bookings buchung buchungen"));
 
     /** What a question about visits is answered with. */
     private static final String VISITED = "place,trip";
