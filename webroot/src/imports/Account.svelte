@@ -30,7 +30,8 @@
   /** What it brought of each kind of data, with what was left out. */
   const albums = $derived(ledger.files.reduce((sum, file) => sum + (file.elements['albums'] ?? 0), 0))
   const observations = $derived(moveToPlaces(observationsOf(ledger.files), ledger.files.map((file) => file.placeRecords ?? {})))
-  const parts = $derived(describeKinds(kinds.all, separateAlbums(observations, albums)).filter((k) => k.text || separateKinds(ledger.without).includes(k.name)))
+  const webPurchases = $derived(ledger.files.reduce((sum, file) => sum + (file.webPurchases ?? 0), 0))
+  const parts = $derived(describeKinds(kinds.all, separateAlbums(observations, albums), webPurchases).filter((k) => k.text || separateKinds(ledger.without).includes(k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {

@@ -56,3 +56,6 @@ describe.each(['en', 'de'])('in the language %s', (language) => {
     for (const [code, say] of Object.entries(w.people.counts)) expect(say(2)).toBe(describeRecords({ [code]: 2 }))
   })
 })
+
+test('purchases from Google are counted with the web history', () =>
+  expect(describeKinds([{ name: 'web', observations: ['purchase'] }, { name: 'money', observations: ['purchase'] }], { purchase: 5 }, 2).map(({ text }) => text)).toEqual(['2 purchases', '3 purchases']))

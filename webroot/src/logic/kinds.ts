@@ -34,11 +34,12 @@ export function describeRecords(records: Record<string, number>): string {
   return [...named, ...(others ? [(named.length ? w.add.otherRecords : w.add.records)(others)] : [])].join(', ')
 }
 
-/** Describes each kind of data. The text of a kind without records is empty. */
-export const describeKinds = (kinds: Kind[], records: Record<string, number>): KindRow[] =>
+/** Describes each kind of data. The text of a kind without records is empty. `webPurchases`: those from Google, which do not belong to money. */
+export const describeKinds = (kinds: Kind[], records: Record<string, number>, webPurchases = 0): KindRow[] =>
   kinds.map(({ name, observations }) => {
     const codes = name === 'photos' ? [...observations, 'album'] : observations
-    return { name, text: describeRecords(Object.fromEntries(codes.map((code) => [code, records[code] ?? 0]))) }
+    const counts: Record<string, number> = { ...records, purchase: name === 'web' ? webPurchases : (records['purchase'] ?? 0) - webPurchases }
+    return { name, text: describeRecords(Object.fromEntries(codes.map((code) => [code, counts[code] ?? 0]))) }
   })
 
 /** The parts of kinds that can be removed on their own, each with the code under which it is counted. */

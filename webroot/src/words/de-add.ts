@@ -308,7 +308,7 @@ export const add: typeof import('./en-add').add = {
     contacts: { name: 'Kontakte', within: 'Kontakte', about: 'Adressbücher' },
     web: { name: 'Webverlauf', within: 'Webverlauf', about: 'Seiten, Suchen, Videos, Musik und Käufe' },
     documents: { name: 'Dokumente', within: 'Dokumente', about: 'Notizen, PDFs, Office- und Textdateien' },
-    money: { name: 'Zahlungen', within: 'Zahlungen', about: 'Kontoauszüge, Kartenabrechnungen, PayPal und Revolut' },
+    money: { name: 'Zahlungen', within: 'Zahlungen', about: 'Kontoauszüge, Kartenabrechnungen, PayPal, Revolut und Bestellungen bei Amazon und in E-Mails' },
     bookings: { name: 'Buchungen', within: 'Buchungen', about: 'Flüge, Züge, Hotels und Tickets aus E-Mails und Wallet-Pässen' },
     music: { name: 'Musik', within: 'Musik', about: 'Musik, Podcasts und Hörbücher' },
     films: { name: 'Filme und Videos', within: 'Filme und Videos', about: 'Was du angesehen hast' },

@@ -312,7 +312,7 @@ export const add = {
     contacts: { name: 'Contacts', within: 'contacts', about: 'Address books' },
     web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes, PDFs, office and text files' },
-    money: { name: 'Payments', within: 'payments', about: 'Bank and card statements, PayPal and Revolut' },
+    money: { name: 'Payments', within: 'payments', about: 'Bank and card statements, PayPal, Revolut, and orders from Amazon and in emails' },
     bookings: { name: 'Bookings', within: 'bookings', about: 'Flights, trains, hotels and tickets from emails and Wallet passes' },
     music: { name: 'Music', within: 'music', about: 'Music, podcasts and audiobooks' },
     films: { name: 'Films and videos', within: 'films and videos', about: 'What you have watched' },

@@ -17,6 +17,9 @@ public final class ElementNames {
     /** Followed by the code of a kind: how many of these items belong to places instead of the kind's group. */
     public static final String PLACES = "#places:";
 
+    /** How many of the purchases belong to money. The others are from Google. */
+    public static final String ORDERS = "#orders";
+
     /** Followed by a hash of its header: a table that was read as a bank statement. */
     public static final String STATEMENT_LAYOUT = "#layout:";
     /** Followed by the proposed columns, a line break and a path: a table that may be a bank statement. */
@@ -36,6 +39,7 @@ public final class ElementNames {
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
         return name.startsWith(PLACES)
+                || name.equals(ORDERS)
                 || name.startsWith(STATEMENT_LAYOUT)
                 || name.startsWith(POSSIBLE_STATEMENT)
                 || name.startsWith(DECLARED)

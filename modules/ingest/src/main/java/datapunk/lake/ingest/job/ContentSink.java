@@ -104,6 +104,9 @@ final class ContentSink implements Sink {
             selected = ObservationKind.PLACE;
             count(ElementNames.PLACES + item.kind().code());
         }
+        if (selected == ObservationKind.PURCHASE) {
+            count(ElementNames.ORDERS);
+        }
         boolean leftOut = !without.isEmpty() && (without.contains(selected) || isUnwantedPlay(record));
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {

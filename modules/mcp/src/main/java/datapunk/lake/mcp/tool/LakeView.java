@@ -86,18 +86,22 @@ public final class LakeView {
     }
 
     private boolean allowsEntry(JsonObject entry) {
-        String code = entry.getString("kind");
-        ObservationKind kind = ObservationKind.of(code).orElseThrow();
-        boolean isAboutPlaces = entry.getJsonArray("sources", new JsonArray()).stream()
-                .anyMatch(source -> PlaceRecords.includeAll(kind, source.toString()));
-        return isAboutPlaces ? allows(KindGroup.PLACES) : allowsKind(code);
+        ObservationKind kind = ObservationKind.of(entry.getString("kind")).orElseThrow();
+        ObservationKind selected = entry.getJsonArray("sources", new JsonArray()).stream()
+                .map(source -> KindGroup.selectAs(kind, source.toString()))
+                .filter(other -> other != kind)
+                .findFirst()
+                .orElse(kind);
+        return allows(KindGroup.of(selected));
     }
 
-    /** Whether at least the records of this kind that are about places may be read. */
+    /** Whether at least the records of this kind that belong to another group may be read. */
     boolean allowsSomeOf(String code) {
         boolean mayBeAboutPlaces =
                 PlaceRecords.KINDS.stream().anyMatch(kind -> kind.code().equals(code));
-        return allowsKind(code) || (mayBeAboutPlaces && allows(KindGroup.PLACES));
+        return allowsKind(code)
+                || (mayBeAboutPlaces && allows(KindGroup.PLACES))
+                || (code.equals(ObservationKind.PURCHASE.code()) && allows(KindGroup.WEB));
     }
 
     List<String> allowedCodes() {

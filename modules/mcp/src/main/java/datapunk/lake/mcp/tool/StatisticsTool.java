@@ -55,12 +55,10 @@ public final class StatisticsTool {
         });
     }
 
-    /** Albums belong to photos, and the other memories to places. */
-    private static void countMemories(LakeView view, JsonObject summary, JsonObject records) {
-        String kind = ObservationKind.MEMORY.code();
-        long albums = summary.getLong("albums", 0L);
-        long others = summary.getJsonObject("features").getLong(kind, 0L) - albums;
-        long readable = (view.allows(KindGroup.PHOTOS) ? albums : 0) + (view.allows(KindGroup.PLACES) ? others : 0);
+    /** Counts a kind of which the summary has a part that belongs to another group, as albums belong to photos. */
+    private static void countDivided(LakeView view, JsonObject records, String kind, long part, KindGroup groupOfPart) {
+        long readable =
+                records.getLong(kind, 0L) - (view.allowsKind(kind) ? part : 0) + (view.allows(groupOfPart) ? part : 0);
         if (readable > 0) {
             records.put(kind, readable);
         } else {
@@ -85,7 +83,9 @@ public final class StatisticsTool {
         summary.getJsonObject("features").stream()
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
-        countMemories(view, summary, records);
+        countDivided(view, records, ObservationKind.MEMORY.code(), summary.getLong("albums", 0L), KindGroup.PHOTOS);
+        countDivided(
+                view, records, ObservationKind.PURCHASE.code(), summary.getLong("webPurchases", 0L), KindGroup.WEB);
         countPlaceRecords(view, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);

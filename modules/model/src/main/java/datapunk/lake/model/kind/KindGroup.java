@@ -35,13 +35,13 @@ public enum KindGroup {
     APPOINTMENTS,
     /** The address book. */
     CONTACTS,
-    /** Web pages, searches, films and music, purchases, and what was done in apps. */
+    /** Web pages, searches, films and music, purchases from Google, and what was done in apps. */
     WEB,
     /** Notes and other files with text. */
     DOCUMENTS,
     /** Settings, battery and apps of devices, and who used an account from where. */
     DEVICES,
-    /** Payments from bank and card statements. */
+    /** Payments from bank and card statements, and orders from shops. */
     MONEY,
     /** Flights, trains, hotels, tickets and other reservations. */
     BOOKINGS;
@@ -60,11 +60,11 @@ public enum KindGroup {
             case MESSAGE -> MAIL;
             case CHAT, CALL -> CHATS;
             case POST -> POSTS;
-            case PAYMENT -> MONEY;
+            case PAYMENT, PURCHASE -> MONEY;
             case BOOKING -> BOOKINGS;
             case EVENT, TASK -> APPOINTMENTS;
             case CONTACT -> CONTACTS;
-            case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;
+            case WEB_VISIT, SEARCH, WATCH, APP_USE -> WEB;
             case NOTE, DOCUMENT -> DOCUMENTS;
             case DEVICE_STATE, INSTALL, ACCESS, BATTERY, TEMPERATURE -> DEVICES;
             case WORKOUT,
@@ -114,12 +114,23 @@ public enum KindGroup {
                 .findAny();
     }
 
-    /** The kind whose group has the records of this kind and source: their own, except for albums and {@link PlaceRecords}. */
+    /**
+     * The kind whose group has the records of this kind and source. It is their own, except for albums, {@link
+     * PlaceRecords} and purchases from Google.
+     */
     public static ObservationKind selectAs(ObservationKind kind, String feed) {
         if (PlaceRecords.includeAll(kind, feed)) {
             return ObservationKind.PLACE;
         }
+        if (isWebPurchase(kind, feed)) {
+            return ObservationKind.APP_USE;
+        }
         return TakeoutAlbums.isAlbum(kind, feed) ? ObservationKind.MEDIA : kind;
+    }
+
+    /** Whether these are purchases from Google. They belong to {@link #WEB}, whose keys have always read them. */
+    public static boolean isWebPurchase(ObservationKind kind, String feed) {
+        return kind == ObservationKind.PURCHASE && feed.startsWith("google.");
     }
 
     /** All kinds of these groups. */

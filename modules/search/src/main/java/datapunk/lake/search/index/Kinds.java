@@ -42,7 +42,7 @@ public final class Kinds {
     public static final String FILMS = "films";
 
     /** How many numbers there are. */
-    public static final int COUNT = TRIP + 4 + PlaceRecords.KINDS.size();
+    public static final int COUNT = TRIP + 5 + PlaceRecords.KINDS.size();
 
     private static final int AUDIO = TRIP + 1;
 
@@ -52,8 +52,11 @@ public final class Kinds {
     /** Documents that may reveal places, which only a caller with both groups reads. */
     private static final int WITH_POSITIONS = TRIP + 3;
 
+    /** Purchases from Google belong to web, and the others to money. */
+    private static final int WEB_PURCHASE = TRIP + 4;
+
     /** The first of the numbers for {@link PlaceRecords}, which keep their kinds but belong to places. */
-    private static final int ABOUT_PLACES = TRIP + 4;
+    private static final int ABOUT_PLACES = TRIP + 5;
 
     private Kinds() {}
 
@@ -65,6 +68,9 @@ public final class Kinds {
         if (number == WITH_POSITIONS) {
             return ObservationKind.DOCUMENT.code();
         }
+        if (number == WEB_PURCHASE) {
+            return ObservationKind.PURCHASE.code();
+        }
         if (number == ALBUM) {
             return ObservationKind.MEMORY.code();
         }
@@ -75,6 +81,9 @@ public final class Kinds {
     public static int of(FeedItem item) {
         if (TakeoutAlbums.isAlbum(item.kind(), item.feed())) {
             return ALBUM;
+        }
+        if (KindGroup.isWebPurchase(item.kind(), item.feed())) {
+            return WEB_PURCHASE;
         }
         if (item.isAboutPlaces()) {
             return ABOUT_PLACES + PlaceRecords.KINDS.indexOf(item.kind());
@@ -93,11 +102,12 @@ public final class Kinds {
         long aboutPlaces = toMask(IntStream.range(ABOUT_PLACES, COUNT));
         long places = groups.contains(KindGroup.PLACES) ? (1L << TRIP) | aboutPlaces : 0;
         long albums = groups.contains(KindGroup.PHOTOS) ? 1L << ALBUM : 0;
+        long purchases = groups.contains(KindGroup.WEB) ? 1L << WEB_PURCHASE : 0;
         long positions = places != 0 && groups.contains(KindGroup.DOCUMENTS) ? 1L << WITH_POSITIONS : 0;
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)
                 .mapToLong(kind -> mask(ITEMS.indexOf(kind)))
-                .reduce(places | albums | positions, (a, b) -> a | b);
+                .reduce(places | albums | purchases | positions, (a, b) -> a | b);
     }
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */

@@ -113,7 +113,8 @@ public final class Schema {
             "V098_contained_files",
             "V099_icloud_photos",
             "V100_checklist",
-            "V101_payment_versions");
+            "V101_payment_versions",
+            "V102_web_purchases");
 
     private Schema() {}
 

@@ -25,8 +25,7 @@ final class CsvRecordWriter implements RecordWriter {
 
     CsvRecordWriter(OutputStream target, Set<ObservationKind> kinds, RecordColumns all) throws IOException {
         RecordShape shape = RecordShape.of(kinds.iterator().next());
-        List<RecordColumns.Column> appended =
-                kinds.equals(Set.of(ObservationKind.PAYMENT)) ? PaymentColumns.ALL : List.of();
+        List<RecordColumns.Column> appended = AmountColumns.list(kinds);
         this.out = new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8));
         List<String> first = shape == RecordShape.POINTS ? ExportLayout.POINT_COLUMNS : List.of();
         this.columns = Stream.concat(all.of(shape).stream(), appended.stream())
