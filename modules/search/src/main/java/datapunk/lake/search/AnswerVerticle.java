@@ -18,6 +18,7 @@ import datapunk.lake.search.browse.PlayRanking;
 import datapunk.lake.search.browse.TopicBrowser;
 import datapunk.lake.search.question.PhotoCountReader;
 import datapunk.lake.search.question.QuestionParser;
+import datapunk.lake.search.spending.MoneyQueries;
 import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.SubjectRules;
 import io.vertx.core.Future;
@@ -45,15 +46,17 @@ final class AnswerVerticle extends VerticleBase {
 
     private final Bus bus;
     private final Accounts accounts;
+    private final MoneyQueries money;
     private final RequestThreads threads = new RequestThreads("answers", THREADS);
 
     private interface Work<T> {
         T run(CallerData data) throws IOException;
     }
 
-    AnswerVerticle(Bus bus, Accounts accounts) {
+    AnswerVerticle(Bus bus, Accounts accounts, MoneyQueries money) {
         this.bus = bus;
         this.accounts = accounts;
+        this.money = money;
     }
 
     @Override
@@ -122,9 +125,11 @@ final class AnswerVerticle extends VerticleBase {
                     var data = new CallerData(
                             asker,
                             new CachedJsonReader(bus, scope, asker.generation()),
-                            account.index(),
-                            account.rosters(),
-                            account.photos())) {
+                            new CallerData.Sources(
+                                    account.index(),
+                                    account.rosters(),
+                                    account.photos(),
+                                    () -> account.money().read(money, asker.owner(), scope)))) {
                 return work.run(data);
             }
         });

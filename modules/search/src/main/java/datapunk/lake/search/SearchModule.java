@@ -11,6 +11,7 @@ import datapunk.lake.search.models.ModelChoice;
 import datapunk.lake.search.payment.PaymentQueries;
 import datapunk.lake.search.photo.PhotoEmbedder;
 import datapunk.lake.search.photo.PhotoLibraries;
+import datapunk.lake.search.spending.MoneyQueries;
 import datapunk.lake.search.vector.ActiveModel;
 import datapunk.lake.search.vector.VectorRows;
 import io.vertx.core.Deployable;
@@ -66,7 +67,7 @@ public final class SearchModule implements LakeModule {
         index = new IndexVerticle(bus, accounts, embeddings::request);
         models = new ModelVerticle(bus, accounts, choice, config.hub(), embeddings::request);
         search = new SearchVerticle(bus, accounts, choice, index::request, embeddings::request);
-        answers = new AnswerVerticle(bus, accounts);
+        answers = new AnswerVerticle(bus, accounts, new MoneyQueries(bus, pool));
         payments = new PaymentVerticle(bus, new PaymentQueries(pool));
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }

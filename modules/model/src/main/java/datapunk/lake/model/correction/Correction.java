@@ -220,6 +220,24 @@ public sealed interface Correction {
     /** Sets the date of a document. Without one, it has its own date again. */
     record DateDocument(DocumentTarget document, Optional<LocalDate> date) implements DocumentEdit {}
 
+    /**
+     * Sets or removes a link of a payment. The latest one of each type applies.
+     *
+     * @param payment its public ID
+     * @param other the ID of the other half of a transfer, of the refunded payment or of the receipt; else empty
+     * @param at for a place, an instant at which the user was there
+     */
+    record LinkPayment(String payment, PaymentLink link, boolean isLinked, String other, OptionalLong at)
+            implements Correction {}
+
+    /** What a payment can be linked to. */
+    enum PaymentLink {
+        TRANSFER,
+        REFUND,
+        RECEIPT,
+        PLACE
+    }
+
     /** A correction of homes or trips. It changes no stay or move. */
     sealed interface LifeEdit extends Correction {
         /** The days that it is about. */

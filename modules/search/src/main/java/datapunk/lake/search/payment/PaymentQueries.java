@@ -8,8 +8,12 @@ import datapunk.lake.bus.search.PaymentApi.PaymentList;
 import datapunk.lake.bus.search.PaymentApi.Totals;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.PaymentAmount;
+import datapunk.lake.bus.store.correction.CorrectionJson;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction.LinkPayment;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.search.booking.Price;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -17,13 +21,21 @@ import io.vertx.sqlclient.Tuple;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.IntFunction;
 
 /** Reads pages of payments and their totals. Its calls block, and must run within the result budget. */
 public final class PaymentQueries {
     private static final Fault CURSOR_UNKNOWN =
             Fault.user("cursor-unknown", "Invalid cursor. Use the exact value of next from the previous page.");
+
+    private static final Filter EVERYTHING =
+            new Filter(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private final Queries queries;
 
@@ -36,7 +48,7 @@ public final class PaymentQueries {
 
     /** Reads one page, and the totals if it is the first. */
     public PaymentList list(ListPayments request) {
-        Tuple values = bindFilter(request);
+        Tuple values = bindFilter(request.owner(), request.filter());
         request.after()
                 .ifPresentOrElse(
                         cursor -> bindCursor(values, cursor),
@@ -53,14 +65,66 @@ public final class PaymentQueries {
         return new PaymentList(page, next, request.after().isEmpty() ? Optional.of(addUp(request)) : Optional.empty());
     }
 
-    private Totals addUp(ListPayments request) {
-        return MonthlySums.of(queries.rows("sums", bindFilter(request)).await());
+    /** Lists all booked payments, the earliest first. */
+    public List<BookedPayment> listBooked(Owner owner) {
+        Map<String, String> words = new HashMap<>();
+        return queries.rows("booked", bindFilter(owner, EVERYTHING)).await().stream()
+                .flatMap(row ->
+                        toBooked(row, column -> words.computeIfAbsent(row.getString(column), word -> word)).stream())
+                .toList();
     }
 
-    private static Tuple bindFilter(ListPayments request) {
-        Filter filter = request.filter();
+    /** Lists the corrections of links, the earliest first. */
+    public List<LinkPayment> listEdits(Owner owner) {
+        return queries.list("edits", row -> (LinkPayment) CorrectionJson.read(row.getJsonObject(0)), owner.shard())
+                .await();
+    }
+
+    /** Maps each payment for which one from another statement is shown to that one. */
+    public Map<UUID, UUID> readReplacements(Owner owner) {
+        Map<UUID, UUID> replacements = new HashMap<>();
+        queries.rows("replaced", Tuple.of(owner.shard()))
+                .await()
+                .forEach(row -> replacements.put(row.getUUID(0), row.getUUID(1)));
+        return replacements;
+    }
+
+    /** {@code shared} reads a column whose values repeat. */
+    private static Optional<BookedPayment> toBooked(Row row, IntFunction<String> shared) {
+        var id = new ItemId(row.getLong(0), row.getUUID(1));
+        return Price.parse(row.getString(6), shared.apply(7))
+                .map(price -> new BookedPayment(
+                        id,
+                        BookedPayment.Timing.valueOf(row.getString(2)),
+                        parseDay(row.getString(3), id),
+                        shared.apply(4),
+                        shared.apply(5),
+                        price,
+                        Price.parse(row.getString(8), row.getString(9)),
+                        shared.apply(10),
+                        shared.apply(11),
+                        row.getString(12),
+                        shared.apply(13),
+                        row.getValue(14) == null ? List.of() : List.of(row.getArrayOfStrings(14))));
+    }
+
+    /** An edited export can have any text as its booking day. */
+    private static LocalDate parseDay(String text, ItemId id) {
+        try {
+            return LocalDate.parse(text);
+        } catch (DateTimeParseException _) {
+            return LocalDate.ofInstant(Instant.ofEpochMilli(id.time()), ZoneOffset.UTC);
+        }
+    }
+
+    private Totals addUp(ListPayments request) {
+        return MonthlySums.of(queries.rows("sums", bindFilter(request.owner(), request.filter()))
+                .await());
+    }
+
+    private static Tuple bindFilter(Owner owner, Filter filter) {
         return Tuple.tuple()
-                .addInteger(request.owner().shard())
+                .addInteger(owner.shard())
                 .addArrayOfString(filter.words().stream().map(WordPattern::of).toArray(String[]::new))
                 .addString(filter.from().map(LocalDate::toString).orElse(null))
                 .addString(filter.to().map(LocalDate::toString).orElse(null))

@@ -9,6 +9,8 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.booking.Booking;
+import datapunk.lake.search.booking.Order;
 import datapunk.lake.search.index.AccountIndex;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.people.ExchangeReader;
@@ -17,6 +19,7 @@ import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.photo.AccountPhotos;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Search;
+import datapunk.lake.search.spending.MoneyRecords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.Closeable;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.lucene.util.FixedBitSet;
 import org.apache.lucene.util.IOUtils;
@@ -42,21 +46,27 @@ public final class CallerData implements Closeable {
     private final AccountIndex index;
     private final RosterCache rosters;
     private final AccountPhotos photos;
+    private final Supplier<MoneyRecords> currentMoney;
     private final Map<String, Optional<FixedBitSet>> photosShowing = new HashMap<>();
     private final Map<Long, Map<String, JsonObject>> agendas = new HashMap<>();
     private @Nullable IndexSnapshot snapshot;
     private @Nullable CallerRecords records;
     private @Nullable PeopleRoster roster;
     private @Nullable ExchangeReader exchanges;
+    private @Nullable MoneyRecords money;
+
+    /** What search has of one account. */
+    public record Sources(
+            AccountIndex index, RosterCache rosters, AccountPhotos photos, Supplier<MoneyRecords> money) {}
 
     /** The data of the asker's account. */
-    public CallerData(
-            Asker asker, CachedJsonReader reader, AccountIndex index, RosterCache rosters, AccountPhotos photos) {
+    public CallerData(Asker asker, CachedJsonReader reader, Sources sources) {
         this.asker = asker;
         this.reader = reader;
-        this.index = index;
-        this.rosters = rosters;
-        this.photos = photos;
+        index = sources.index();
+        rosters = sources.rosters();
+        photos = sources.photos();
+        currentMoney = sources.money();
     }
 
     /** Who asks. */
@@ -85,6 +95,26 @@ public final class CallerData implements Closeable {
     public JsonObject readOverview() {
         return Objects.requireNonNullElse(
                 read(new Question.Overview(asker.owner(), Optional.empty())).getJsonObject("life"), JsonObject.of());
+    }
+
+    /** Returns all payments, bookings and orders, whatever the asker may read. */
+    public synchronized MoneyRecords readMoney() {
+        if (money == null) {
+            money = currentMoney.get();
+        }
+        return money;
+    }
+
+    /** Returns the bookings if the asker may read them, cancelled ones too, the earliest first. */
+    public List<Booking> readBookings() {
+        return allows(KindGroup.BOOKINGS) ? readMoney().listBookings() : List.of();
+    }
+
+    /** Returns the purchases that the asker may read, cancelled ones too, the earliest first. */
+    public List<Order> readOrders() {
+        return readMoney().listOrders().stream()
+                .filter(order -> allows(order.group()))
+                .toList();
     }
 
     /** Returns the appointments of an {@link EntryQuestions.Agenda} by their IDs. */

@@ -29,7 +29,7 @@ public record Site(String placeId, String name, Locality locality) {
     }
 
     /** Returns the town, region or country that contains the way to another site. */
-    Site widenTo(Site other) {
+    public Site widenTo(Site other) {
         Locality there = other.locality;
         if (!locality.countryCode().equals(there.countryCode())) {
             return UNKNOWN;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Where the user was, and on which local day, from a {@link Question.Outline}. */
 public final class TimelineOutline {
@@ -39,14 +40,15 @@ public final class TimelineOutline {
     private final List<Site> sites = new ArrayList<>(List.of(Site.UNKNOWN));
     private final ZoneId fallback;
 
-    record Stay(long start, long end, Site site, boolean countsForArea) {}
+    /** A stay. One that does not count for its area is a transfer, such as a change of planes. */
+    public record Stay(long start, long end, Site site, boolean countsForArea) {}
 
     record Move(long start, long end, Site from, Site to, String mode, double metres) {}
 
     private record Day(LocalDate date, long start, long end, ZoneId zone) {}
 
     /** The outline may be empty. The zone applies on days without a stay or move. */
-    TimelineOutline(JsonObject json, ZoneId fallback) {
+    public TimelineOutline(JsonObject json, ZoneId fallback) {
         this.fallback = fallback;
         Map<Long, Locality> localities = new HashMap<>();
         for (JsonArray site : CallerData.listArrays(json, "sites")) {
@@ -99,7 +101,7 @@ public final class TimelineOutline {
     }
 
     /** Finds the local day of an instant. */
-    LocalDate findDay(long time, Site site) {
+    public LocalDate findDay(long time, Site site) {
         return findKnownDay(time)
                 .map(Day::date)
                 .orElseGet(() -> LocalDate.ofInstant(Instant.ofEpochMilli(time), findZone(time, site)));
@@ -118,7 +120,7 @@ public final class TimelineOutline {
     }
 
     /** Finds the first instant of a day. */
-    long findStart(LocalDate date) {
+    public long findStart(LocalDate date) {
         Day day = byDate.get(date);
         Day before = byDate.get(date.minusDays(1));
         if (day != null) {
@@ -130,7 +132,7 @@ public final class TimelineOutline {
     }
 
     /** Finds the place of the stay at an instant, or else what the stays before and after it have in common. */
-    Site locate(long time) {
+    public Site locate(long time) {
         Stay before = stays.findUntil(time);
         if (before != null && time <= before.end()) {
             return before.site();
@@ -139,6 +141,17 @@ public final class TimelineOutline {
         return before == null || after == null || after.start() - before.end() > MAX_GAP
                 ? Site.UNKNOWN
                 : before.site().widenTo(after.site());
+    }
+
+    /** Lists the stays that overlap a day, cut to it. */
+    public List<Stay> listStays(LocalDate day) {
+        long start = findStart(day);
+        long end = findStart(day.plusDays(1));
+        return Stream.concat(Stream.ofNullable(stays.findUntil(start - 1)), stays.listBetween(start, end).stream())
+                .filter(stay -> stay.end() >= start)
+                .map(stay -> new Stay(
+                        Math.max(start, stay.start()), Math.min(end, stay.end()), stay.site(), stay.countsForArea()))
+                .toList();
     }
 
     /** Finds the name of a place that has a stay in the period. */

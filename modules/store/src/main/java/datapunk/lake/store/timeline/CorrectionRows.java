@@ -193,6 +193,7 @@ final class CorrectionRows {
                     DisableMode _,
                     ChoosePlays _,
                     LinkPerson _,
+                    Correction.LinkPayment _,
                     SetBirthday _,
                     Correction.SetSource _,
                     SetNote _,

@@ -149,6 +149,7 @@ public final class TimelineConsumer implements ChangeConsumer {
                 .allMatch(one -> one instanceof Correction.SetNote
                         || one instanceof ChoosePlays
                         || one instanceof LinkPerson
+                        || one instanceof Correction.LinkPayment
                         || one instanceof Correction.SetBirthday
                         || one instanceof Correction.SetSource
                         || one instanceof Correction.AlbumEdit

@@ -96,6 +96,7 @@ public final class Corrector {
                     DisableMode _,
                     ChoosePlays _,
                     LinkPerson _,
+                    Correction.LinkPayment _,
                     SetBirthday _,
                     Correction.SetSource _,
                     SetNote _,

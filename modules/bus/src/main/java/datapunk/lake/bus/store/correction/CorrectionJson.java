@@ -109,6 +109,7 @@ public final class CorrectionJson {
             case PhotoEdit edit -> of(edit);
             case AlbumEdit edit -> AlbumEditJson.write(edit);
             case Correction.DocumentEdit edit -> DocumentEditJson.write(edit);
+            case Correction.LinkPayment edit -> PaymentEditJson.write(edit);
             case LifeEdit edit -> LifeEditJson.write(edit);
             case ExcludePoints(List<Point> points) ->
                 kind("exclude-points")
@@ -264,6 +265,7 @@ public final class CorrectionJson {
                 .or(() -> LifeEditJson.read(json))
                 .or(() -> DocumentEditJson.read(json))
                 .or(() -> SourceEditJson.read(json))
+                .or(() -> PaymentEditJson.read(json))
                 .orElseThrow(CorrectionJson::refuseKind);
     }
 
@@ -273,7 +275,7 @@ public final class CorrectionJson {
                 + " retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home,"
                 + " name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album,"
                 + " rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document,"
-                + " set-birthday, set-source, prefer-payload or delete.");
+                + " link-payment, unlink-payment, set-birthday, set-source, prefer-payload or delete.");
     }
 
     private static DisableMode disableMode(JsonObject json) {

@@ -69,6 +69,7 @@ class CorrectionJsonTest {
                         new Correction.DocumentTarget("A".repeat(32), Optional.empty()),
                         Optional.of(LocalDate.of(2020, 1, 2))),
                 new Correction.LinkPerson("me", "whatsapp:Ida Brandt", false),
+                new Correction.LinkPayment("A".repeat(32), Correction.PaymentLink.PLACE, true, "", OptionalLong.of(5)),
                 new ChoosePlays(List.of("Ada"), true),
                 new Correction.SetBirthday(BirthDate.parse("1988-02-29")),
                 new Correction.SetSource("mail", Optional.of(true), Optional.of(30)),
@@ -122,6 +123,17 @@ class CorrectionJsonTest {
         assertTrue(problem(json.copy().put("ended", "yes").encode()).contains("ended must be"));
         assertTrue(
                 problem(json.put("ended", true).put("source", "a\0").encode()).contains("source must be"));
+    }
+
+    @Test
+    void aPaymentLinkHasOnlyTheFieldsOfItsType() {
+        String id = "A".repeat(32);
+        var json = JsonObject.of("kind", "link-payment", "payment", id, "link", "transfer");
+        assertEquals(json, CorrectionJson.of(CorrectionJson.read(json)));
+        assertTrue(problem(json.put("link", "refund").encode()).contains("other must be an ID"));
+        assertEquals(json.put("other", id), CorrectionJson.of(CorrectionJson.read(json)));
+        assertTrue(problem(json.put("link", "place").encode()).contains("other only for"));
+        assertTrue(problem(json.put("link", "gift").encode()).contains("link must be"));
     }
 
     @Test

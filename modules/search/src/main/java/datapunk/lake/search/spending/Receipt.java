@@ -1,0 +1,52 @@
+package datapunk.lake.search.spending;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.payment.BookedPayment;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * An order, booking or email that may explain a payment.
+ *
+ * @param id that of its first record
+ * @param group the data that a caller must be allowed to read
+ * @param time when it was ordered or sent, in UTC milliseconds
+ * @param emails those that it came from
+ */
+record Receipt(
+        ItemId id,
+        ObservationKind kind,
+        KindGroup group,
+        String title,
+        String seller,
+        String reference,
+        long time,
+        Set<UUID> emails) {
+
+    /** A receipt is at most this many days older than its payment. */
+    static final int MAX_DAYS = 14;
+
+    LocalDate findDay(ZoneId zone) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
+    }
+
+    /** Whether it is from the days before a payment, whose text has a word of its seller or its reference. */
+    boolean explains(BookedPayment payment, ZoneId zone) {
+        long age = ChronoUnit.DAYS.between(findDay(zone), payment.storedDay());
+        // An instant near midnight has two days, depending on the zone.
+        boolean isBefore = age >= 0
+                || time
+                        <= payment.id().time()
+                                + (payment.timing() == BookedPayment.Timing.DAY ? Fix.DAY : Fix.DAY / 24);
+        return isBefore
+                && age <= MAX_DAYS
+                && MerchantNames.mentions(payment.counterparty() + " " + payment.purpose(), seller, reference);
+    }
+}

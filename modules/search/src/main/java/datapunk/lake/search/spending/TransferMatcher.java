@@ -1,0 +1,184 @@
+package datapunk.lake.search.spending;
+
+import datapunk.lake.search.booking.Price;
+import datapunk.lake.search.payment.BookedPayment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the transfers between the user's own accounts.
+ *
+ * <p>Two entries are a pair if they have opposite amounts in two accounts. Each is paired once, the nearest days first.
+ * Entries that name an imported account are paired with it first, within ten days; then all others but purchases by
+ * card or PayPal, within four. An entry that names an account's number is a transfer even without its other half. For
+ * example, −500 on 1 May and on 3 May and +500 in another account on 4 May give one pair, and the first debit counts.
+ */
+final class TransferMatcher {
+    private static final int MAX_DAYS = 4;
+    private static final int MAX_DAYS_IF_NAMED = 10;
+    private static final String PAYPAL = "paypal";
+
+    /** The feeds whose accounts other statements name by the service, because they have no number. */
+    private static final Set<String> SERVICES = Set.of(PAYPAL, "revolut");
+
+    /** Banks give the repayment of a card a type with the word "card", like a purchase. */
+    private static final Pattern REPAYMENT = Pattern.compile(
+            "(?i)karten-?abrechnung|abrechnung (kredit)?karte|kartenausgleich|repayment|autopay|credit ?card (bill|payment|settlement)");
+
+    private static final Pattern EXCHANGE = Pattern.compile("(?i)exchange|(um)?tausch");
+
+    private final Map<UUID, Optional<BookedPayment>> transfers = new HashMap<>();
+    private final Set<String> accounts = new HashSet<>();
+    private final Map<String, Set<String>> accountsByService = new HashMap<>();
+    private final Map<String, String> accountsByName = new HashMap<>();
+    private final Set<String> shops = new HashSet<>();
+    private final Function<String, String> identify;
+
+    /** An entry that may be paired, with the accounts that it names. */
+    private record Candidate(BookedPayment payment, Set<String> named, boolean isPurchase) {
+        boolean accepts(Candidate other) {
+            return named.isEmpty() ? !isPurchase : named.contains(other.payment.account());
+        }
+    }
+
+    private record Slot(Price price, long day) {}
+
+    /** {@code identify} is {@link MerchantNames#identify}. */
+    TransferMatcher(List<BookedPayment> payments, Function<String, String> identify) {
+        this.identify = identify;
+        for (BookedPayment payment : payments) {
+            if (accounts.add(payment.account())) {
+                accountsByName.put(identify.apply(payment.account()), payment.account());
+            }
+            if (SERVICES.contains(payment.feed())) {
+                accountsByService
+                        .computeIfAbsent(payment.feed(), _ -> new HashSet<>())
+                        .add(payment.account());
+            }
+            if (isCardPurchase(payment)) {
+                shops.add(identify.apply(payment.counterparty()));
+            }
+        }
+        shops.remove("");
+        accountsByName.remove("");
+    }
+
+    /** Returns the transfers among some of the payments, each with its other half if that is known. */
+    Map<UUID, Optional<BookedPayment>> match(List<BookedPayment> payments) {
+        List<Candidate> candidates = payments.stream()
+                .map(payment -> new Candidate(payment, listNamedAccounts(payment), isPurchase(payment)))
+                .filter(candidate ->
+                        !candidate.isPurchase() || !candidate.named().isEmpty())
+                .toList();
+        pair(candidates, MAX_DAYS_IF_NAMED, true);
+        pair(candidates, MAX_DAYS, false);
+        payments.stream()
+                .filter(payment ->
+                        isInternal(payment) || !listOwnCounterparties(payment).isEmpty())
+                .forEach(payment -> transfers.putIfAbsent(payment.id().item(), Optional.empty()));
+        return transfers;
+    }
+
+    private void pair(List<Candidate> candidates, int maxDays, boolean needsName) {
+        List<Candidate> open = candidates.stream()
+                .filter(one -> !transfers.containsKey(one.payment().id().item()))
+                .toList();
+        Map<Slot, List<Candidate>> credits = open.stream()
+                .filter(one -> one.payment().isCredit())
+                .collect(Collectors.groupingBy(one ->
+                        new Slot(one.payment().price(), one.payment().bookedOn().toEpochDay())));
+        Set<Price> credited = credits.keySet().stream().map(Slot::price).collect(Collectors.toSet());
+        List<Candidate> debits = open.stream()
+                .filter(one -> one.payment().isDebit()
+                        && credited.contains(one.payment().price().abs()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        // The credit is 0, 1, -1, 2, -2 … days after the debit.
+        for (int step = 0; step <= 2 * maxDays; step++) {
+            int days = step % 2 == 1 ? (step + 1) / 2 : -step / 2;
+            debits.removeIf(debit -> pairWithAny(
+                    debit,
+                    credits.getOrDefault(
+                            new Slot(
+                                    debit.payment().price().abs(),
+                                    debit.payment().bookedOn().toEpochDay() + days),
+                            List.of()),
+                    needsName));
+        }
+    }
+
+    private boolean pairWithAny(Candidate debit, List<Candidate> credits, boolean needsName) {
+        for (Candidate credit : credits) {
+            boolean fits = !credit.payment().account().equals(debit.payment().account())
+                    && debit.accepts(credit)
+                    && credit.accepts(debit)
+                    && !(needsName && debit.named().isEmpty() && credit.named().isEmpty());
+            if (fits) {
+                credits.remove(credit);
+                transfers.put(debit.payment().id().item(), Optional.of(credit.payment()));
+                transfers.put(credit.payment().id().item(), Optional.of(debit.payment()));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A card can fund PayPal or Revolut, so their names count on a purchase too. */
+    private Set<String> listNamedAccounts(BookedPayment payment) {
+        Set<String> named = listOwnCounterparties(payment);
+        accountsByService.forEach((service, itsAccounts) -> {
+            if (!service.equals(payment.feed())
+                    && identify.apply(payment.counterparty()).contains(service)) {
+                named.addAll(itsAccounts);
+            }
+        });
+        return named;
+    }
+
+    /** Lists the other accounts whose number or own name an entry has. */
+    private Set<String> listOwnCounterparties(BookedPayment payment) {
+        Set<String> named = new HashSet<>(payment.numbers());
+        named.retainAll(accounts);
+        String name = identify.apply(payment.counterparty());
+        if (accountsByName.containsKey(name) && !SERVICES.contains(name)) {
+            named.add(accountsByName.get(name));
+        }
+        named.remove(payment.account());
+        if (isCardPurchase(payment)) {
+            named.clear(); // The number is that of the card.
+        }
+        return named;
+    }
+
+    /** Whether an entry pays a shop or is a shop's refund, so that an opposite amount elsewhere is a coincidence. */
+    private boolean isPurchase(BookedPayment payment) {
+        if (payment.feed().equals(PAYPAL)) {
+            return !isInternal(payment);
+        }
+        return payment.isDebit() ? isCardPurchase(payment) : shops.contains(identify.apply(payment.counterparty()));
+    }
+
+    private static boolean isCardPurchase(BookedPayment payment) {
+        return payment.isDebit()
+                && payment.method().equals("card")
+                && !REPAYMENT
+                        .matcher(payment.type() + " " + payment.counterparty() + " " + payment.purpose())
+                        .find();
+    }
+
+    /** Whether an entry funds, empties or converts the balance of a service. */
+    private static boolean isInternal(BookedPayment payment) {
+        return payment.feed().equals(PAYPAL)
+                ? payment.method().equals("transfer")
+                : SERVICES.contains(payment.feed())
+                        && EXCHANGE.matcher(payment.type()).matches();
+    }
+}
