@@ -2,8 +2,6 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.bus.RequestScope;
-import datapunk.lake.bus.cache.CachedJsonReader;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
@@ -19,11 +17,9 @@ import datapunk.lake.search.browse.TopicBrowser;
 import datapunk.lake.search.question.PhotoCountReader;
 import datapunk.lake.search.question.QuestionParser;
 import datapunk.lake.search.spending.MoneyQueries;
-import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.SubjectRules;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import java.io.IOException;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Set;
@@ -46,43 +42,40 @@ final class AnswerVerticle extends VerticleBase {
 
     private final Bus bus;
     private final Accounts accounts;
-    private final MoneyQueries money;
-    private final RequestThreads threads = new RequestThreads("answers", THREADS);
-
-    private interface Work<T> {
-        T run(CallerData data) throws IOException;
-    }
+    private final CallerWork work;
 
     AnswerVerticle(Bus bus, Accounts accounts, MoneyQueries money) {
         this.bus = bus;
         this.accounts = accounts;
-        this.money = money;
+        work = new CallerWork(bus, accounts, money, new RequestThreads("answers", THREADS));
     }
 
     @Override
     public Future<?> start() {
         bus.answer(
                 AnswersApi.COMPUTE,
-                request -> submit(
+                request -> work.submit(
                         request.asker(),
                         data -> new AnswerEngine(data).answer(request.query(), request.offset(), request.limit())));
         bus.answer(AnswersApi.SUBJECTS, _ -> Future.succeededFuture(SubjectRules.summariseAll()));
         bus.answer(AnswersApi.INTERPRET, this::interpret);
         bus.answer(
                 BrowseApi.RANK_PLAYS,
-                question -> submit(
+                question -> work.submit(
                         new Asker(question.owner(), Set.of(KindGroup.values()), ZoneId.of(question.zone()), 0),
                         data -> new IndexedAnswer(new PlayRanking(data, question).answer())));
-        bus.answer(BrowseApi.TOPICS, request -> submit(request.asker(), data -> new TopicBrowser(data).listTopics()));
+        bus.answer(
+                BrowseApi.TOPICS, request -> work.submit(request.asker(), data -> new TopicBrowser(data).listTopics()));
         bus.answer(
                 BrowseApi.SUMMARISE,
-                request -> submit(request.asker(), data -> new TopicBrowser(data).summarise(request)));
+                request -> work.submit(request.asker(), data -> new TopicBrowser(data).summarise(request)));
         bus.answer(
                 BrowseApi.LIST,
-                request -> submit(request.selection().asker(), data -> new TopicBrowser(data).listRecords(request)));
+                request ->
+                        work.submit(request.selection().asker(), data -> new TopicBrowser(data).listRecords(request)));
         bus.answer(
                 AnswersApi.SUGGEST,
-                request -> submit(
+                request -> work.submit(
                         request.asker(),
                         data -> new AnswersApi.SuggestedQuestions(
                                 new QuestionSuggester(data, request.inGerman()).suggest())));
@@ -101,7 +94,7 @@ final class AnswerVerticle extends VerticleBase {
         boolean mayLoad = PhotoCountReader.mayApply(search.text())
                 && accounts.of(search.owner()).photos().mayNeedLoading();
         var ifLate = new AtomicReference<>(SearchAnswer.NONE);
-        Future<SearchAnswer> answer = submit(
+        Future<SearchAnswer> answer = work.submit(
                 new Asker(search.owner(), search.allowed(), search.zone(), request.generation()),
                 data -> new TypedQuestion(data, search.text()).answer(ifLate::set));
         return answer.timeout(mayLoad ? WAIT_SECONDS_FOR_MODEL : WAIT_SECONDS, TimeUnit.SECONDS)
@@ -116,27 +109,8 @@ final class AnswerVerticle extends VerticleBase {
                 });
     }
 
-    private <T> Future<T> submit(Asker asker, Work<T> work) {
-        RequestScope request = RequestScope.current();
-        return threads.submit(() -> {
-            request.requireOpen();
-            Accounts.Account account = accounts.of(asker.owner());
-            try (RequestScope scope = request.openChild();
-                    var data = new CallerData(
-                            asker,
-                            new CachedJsonReader(bus, scope, asker.generation()),
-                            new CallerData.Sources(
-                                    account.index(),
-                                    account.rosters(),
-                                    account.photos(),
-                                    () -> account.money().read(money, asker.owner(), scope)))) {
-                return work.run(data);
-            }
-        });
-    }
-
     @Override
     public Future<?> stop() {
-        return threads.stop(vertx);
+        return work.threads().stop(vertx);
     }
 }

@@ -1,27 +1,78 @@
 package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.search.AnswersApi.Asker;
+import datapunk.lake.bus.search.BookingApi;
 import datapunk.lake.bus.search.PaymentApi;
+import datapunk.lake.bus.search.SpendingApi;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.booking.BookingList;
+import datapunk.lake.search.expense.ExpensePlaces;
+import datapunk.lake.search.expense.SpendingReport;
 import datapunk.lake.search.payment.PaymentQueries;
+import datapunk.lake.search.spending.MoneyQueries;
+import datapunk.lake.search.spending.PaymentLinkReader;
+import datapunk.lake.search.subject.CallerData;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.time.ZoneOffset;
+import java.util.Set;
+import java.util.function.Function;
 
-/** Answers {@link PaymentApi}. */
+/** Answers {@link PaymentApi}, {@link SpendingApi} and {@link BookingApi}. */
 final class PaymentVerticle extends VerticleBase {
-    private final Bus bus;
-    private final PaymentQueries queries;
+    private static final int THREADS = 2;
 
-    PaymentVerticle(Bus bus, PaymentQueries queries) {
+    private final Bus bus;
+    private final CallerWork work;
+    private final PaymentQueries payments;
+    private final MoneyQueries money;
+
+    PaymentVerticle(Bus bus, Accounts accounts, MoneyQueries money, PaymentQueries payments) {
         this.bus = bus;
-        this.queries = queries;
+        this.money = money;
+        this.payments = payments;
+        work = new CallerWork(bus, accounts, money, new RequestThreads("payments", THREADS));
     }
 
     @Override
     public Future<?> start() {
+        bus.answer(PaymentApi.LIST, request -> {
+            RequestScope scope = RequestScope.current();
+            return work.submit(
+                            new Asker(request.owner(), Set.of(KindGroup.MONEY), ZoneOffset.UTC, 0),
+                            CallerData::readMoney)
+                    .compose(records -> bus.results()
+                            .submit(request.owner(), scope, _ -> payments.list(request, records::findRole)));
+        });
         bus.answer(
-                PaymentApi.LIST,
-                request -> bus.results().submit(request.owner(), RequestScope.current(), _ -> queries.list(request)));
+                SpendingApi.ADD_UP,
+                request -> work.submit(request.asker(), data -> SpendingReport.addUp(data, request)));
+        bus.answer(SpendingApi.LINKS, request -> readLinks(request.asker(), reader -> reader.read(request.payment())));
+        bus.answer(
+                SpendingApi.CHECK,
+                request -> readLinks(request.asker(), reader -> {
+                    request.edits().forEach(reader::check);
+                    return new Done();
+                }));
+        bus.answer(
+                BookingApi.LIST,
+                request -> work.submit(request.asker(), data -> BookingList.select(data.readBookings(), request)));
         return Future.succeededFuture();
+    }
+
+    private <T> Future<T> readLinks(Asker asker, Function<PaymentLinkReader, T> query) {
+        RequestScope scope = RequestScope.current();
+        return work.submit(
+                asker,
+                data -> query.apply(
+                        new PaymentLinkReader(asker, data.readMoney(), new ExpensePlaces(data), money, scope)));
+    }
+
+    @Override
+    public Future<?> stop() {
+        return work.threads().stop(vertx);
     }
 }

@@ -67,8 +67,9 @@ public final class SearchModule implements LakeModule {
         index = new IndexVerticle(bus, accounts, embeddings::request);
         models = new ModelVerticle(bus, accounts, choice, config.hub(), embeddings::request);
         search = new SearchVerticle(bus, accounts, choice, index::request, embeddings::request);
-        answers = new AnswerVerticle(bus, accounts, new MoneyQueries(bus, pool));
-        payments = new PaymentVerticle(bus, new PaymentQueries(pool));
+        var money = new MoneyQueries(bus, pool);
+        answers = new AnswerVerticle(bus, accounts, money);
+        payments = new PaymentVerticle(bus, accounts, money, new PaymentQueries(pool));
         maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }
 

@@ -77,6 +77,7 @@ import datapunk.lake.web.search.ModelRoutes;
 import datapunk.lake.web.search.PaymentRoutes;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
+import datapunk.lake.web.search.SpendingRoutes;
 import datapunk.lake.web.shards.KnownShards;
 import datapunk.lake.web.shards.MoveRoutes;
 import datapunk.lake.web.shards.PeerRoutes;
@@ -278,6 +279,7 @@ final class WebRoutes {
         router.post(SearchRoutes.IMMICH).handler(SignInHandler::admitKeys);
         router.post(SearchRoutes.QUOTES).handler(SignInHandler::admitKeys);
         PeopleRoutes.admitKeys(router);
+        SpendingRoutes.admitKeys(router);
         router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);
@@ -310,6 +312,7 @@ final class WebRoutes {
         new AnswerRoutes(bus).add(router);
         new BrowseRoutes(bus).add(router);
         new PaymentRoutes(bus).add(router);
+        new SpendingRoutes(bus).add(router);
         new McpRoute(bus, mcp).add(router);
         new AskRoute(bus, ask).add(router);
         new LlmRoutes(bus, ask).add(router);

@@ -1647,6 +1647,67 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PaymentList'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/payments/{id}/links:
+    get:
+      tags: [search]
+      operationId: readPaymentLinks
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Get what a booked payment counts as, its place and receipt, and what else it could be linked to.
+      description: A key needs `money`, and `places`, `bookings` or `mail` for what comes from those. A pending payment is `payment-unknown`.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+      responses:
+        '200':
+          description: The links.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentLinks'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/spending:
+    get:
+      tags: [search]
+      operationId: addUpSpending
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Add up what was spent, without transfers between own accounts and less refunds.
+      description: A key needs `money`, and `places` for anything about places.
+      parameters:
+        - {name: from, in: query, description: The first day., schema: {type: string, format: date}}
+        - {name: to, in: query, description: The day after the last one., schema: {type: string, format: date}}
+        - {name: trip, in: query, description: 'If true, only expenses with a place count, by the day on which the user was there.', schema: {type: boolean, default: false}}
+        - {name: place, in: query, description: The ID of a place., schema: {type: string}}
+        - {name: limit, in: query, description: How many expenses are listed., schema: {type: integer, minimum: 0, maximum: 1000, default: 20}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+      responses:
+        '200':
+          description: The sums, and the latest expenses.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Spending'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/bookings:
+    get:
+      tags: [search]
+      operationId: listBookings
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: List the bookings that overlap some days, the earliest first.
+      description: A key needs `bookings`. Those without a day are listed only without `from` and `to`.
+      parameters:
+        - {name: from, in: query, description: The first day., schema: {type: string, format: date}}
+        - {name: to, in: query, description: The day after the last one., schema: {type: string, format: date}}
+        - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BookingList'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/mail/threads:
     get:
       tags: [mail]
@@ -8391,6 +8452,10 @@ components:
           `document-unknown`.
         - `link-person`, `unlink-person`: `person`, `other`. They say whether both are the same person, and later ones
           override earlier ones. Linking two contacts merges them. Only `person` can be `me`.
+        - `link-payment`: `payment` and `link`. A `refund` takes the refunded payment as `other`, a `receipt` an order,
+          booking or email, and a `transfer` optionally its other half. A `place` takes `at`, a moment at which the user
+          was there. `unlink-payment` takes `payment` and `link`. The latest one for each link applies. They can be
+          refused with `payment-unknown` or `payment-link-invalid`.
         - `set-birthday`: the user's own `birthday`. The latest one applies, and an empty one removes the setting.
         - `set-source`: `source` from `/api/sources/coverage`, and `ended`, `interval` or both. The latest value of each
           applies. It is kept for a source that has no records yet.
@@ -8413,9 +8478,11 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document, set-birthday, set-source]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document, set-birthday, set-source, link-payment, unlink-payment]
         person: {$ref: '#/components/schemas/PersonId'}
-        other: {$ref: '#/components/schemas/PersonId'}
+        other: {type: string, description: 'An ID as in `person`, or for `link-payment` that of a record.'}
+        payment: {type: string, description: An ID from `/api/payments`.}
+        link: {$ref: '#/components/schemas/PaymentLink'}
         profiles: {type: array, maxItems: 100, items: {type: string}, description: 'Names from `/api/viewing-profiles`; none for all.'}
         previews: {type: boolean, default: false}
         ended: {type: boolean, description: Whether a source has ended.}
@@ -10538,6 +10605,121 @@ components:
         method: {type: string, description: '`card`, `cash`, `transfer`, `debit`, `fee` or `other`.'}
         originalAmount: {type: string, description: Present if the payment was made in another currency.}
         originalCurrency: {type: string}
+        role: {$ref: '#/components/schemas/PaymentRole'}
+    PaymentRole:
+      type: string
+      description: What a booked payment counts as. Only expenses, less their refunds, are spending.
+      enum: [expense, transfer, refund, income]
+    PaymentLink:
+      type: string
+      enum: [transfer, refund, receipt, place]
+    ExactAmount:
+      type: object
+      required: [amount, currency]
+      properties:
+        amount: {type: string, description: 'An exact decimal without a sign, such as `12.50`.'}
+        currency: {type: string, description: 'An ISO 4217 code, or `XXX` for none.'}
+    PaymentPlace:
+      type: object
+      description: It has no `id` and `name` if only the town is known, and its `town` is empty if only the country is.
+      required: [town, country, countryCode]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        town: {type: string}
+        country: {type: string}
+        countryCode: {type: string}
+    Spending:
+      type: object
+      required: [amounts, count, withoutPlace, expenses]
+      properties:
+        amounts: {type: array, items: {$ref: '#/components/schemas/ExactAmount'}, description: 'One for each currency, the most used first.'}
+        count: {type: integer, description: The number of expenses that were added up.}
+        withoutPlace: {type: integer, description: How many expenses of these days have no place. It is 0 for a key without `places`.}
+        expenses:
+          type: array
+          description: The latest first.
+          items:
+            type: object
+            required: [id, date, counterparty, amount, currency]
+            properties:
+              id: {type: string}
+              date: {type: string, format: date, description: 'The day on which it was paid, or else its booking day.'}
+              counterparty: {type: string}
+              amount: {type: string, description: 'Without a sign, and less its refunds.'}
+              currency: {type: string}
+              original: {$ref: '#/components/schemas/ExactAmount'}
+              place: {$ref: '#/components/schemas/PaymentPlace'}
+    LinkedPayment:
+      type: object
+      required: [id, date, counterparty, account, amount, currency]
+      properties:
+        id: {type: string}
+        date: {type: string, format: date, description: Its booking day.}
+        counterparty: {type: string}
+        account: {type: string}
+        amount: {type: string, description: Negative if the money left the account.}
+        currency: {type: string}
+    LinkedReceipt:
+      type: object
+      required: [id, kind, title]
+      properties:
+        id: {type: string}
+        kind: {type: string, description: '`purchase`, `booking` or `message`.'}
+        title: {type: string}
+        reference: {type: string}
+        date: {type: string, format: date, description: When it was ordered or sent.}
+    PaymentLinks:
+      type: object
+      description: '`net` is what an expense cost after its refunds. `other` is the other half of a transfer, or the payment that a refund is for.'
+      required: [role, refunds, corrected, candidates]
+      properties:
+        role: {$ref: '#/components/schemas/PaymentRole'}
+        net: {$ref: '#/components/schemas/ExactAmount'}
+        other: {$ref: '#/components/schemas/LinkedPayment'}
+        refunds: {type: array, items: {$ref: '#/components/schemas/LinkedPayment'}}
+        place: {$ref: '#/components/schemas/PaymentPlace'}
+        receipt: {$ref: '#/components/schemas/LinkedReceipt'}
+        corrected: {type: array, items: {$ref: '#/components/schemas/PaymentLink'}, description: The links that the user has set or removed.}
+        candidates:
+          type: object
+          description: Up to 20 of each for a `link-payment` correction, the most likely first.
+          required: [transfers, refunded, receipts, places]
+          properties:
+            transfers: {type: array, items: {$ref: '#/components/schemas/LinkedPayment'}}
+            refunded: {type: array, items: {$ref: '#/components/schemas/LinkedPayment'}}
+            receipts: {type: array, items: {$ref: '#/components/schemas/LinkedReceipt'}}
+            places:
+              type: array
+              items:
+                allOf:
+                  - {$ref: '#/components/schemas/PaymentPlace'}
+                  - type: object
+                    required: [date, at]
+                    properties:
+                      date: {type: string, format: date}
+                      at: {type: string, format: date-time}
+    ListedBooking:
+      type: object
+      required: [id, title, bookingType, status]
+      properties:
+        id: {type: string}
+        title: {type: string}
+        bookingType: {type: string, description: '`flight`, `train`, `bus`, `lodging`, `event`, `restaurant`, `car` or `other`.'}
+        status: {type: string, description: '`confirmed` or `cancelled`.'}
+        date: {type: string, format: date, description: The local day on which it starts.}
+        localStart: {type: string, description: 'As written, such as `2027-03-04T20:15`, or only the day.'}
+        localEnd: {type: string}
+        reference: {type: string}
+        town: {type: string}
+        price: {$ref: '#/components/schemas/ExactAmount'}
+        email: {type: string, description: The ID of the email that it came from. A key needs `mail`.}
+    BookingList:
+      type: object
+      required: [bookings, total]
+      properties:
+        bookings: {type: array, items: {$ref: '#/components/schemas/ListedBooking'}}
+        total: {type: integer, description: The number on all pages.}
     PaymentSum:
       type: object
       description: The booked payments in one currency. Pending ones are never added up.

@@ -21,6 +21,7 @@ import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.monitor.DiagnosticsApi;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.BookingApi;
 import datapunk.lake.bus.search.BrowseApi;
 import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.ModelsApi;
@@ -29,6 +30,7 @@ import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.QuotesApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchIndexesApi;
+import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
@@ -70,6 +72,7 @@ class PinnedResponsesTest {
             AccountApi.class,
             AlertApi.class,
             AnswersApi.class,
+            BookingApi.class,
             BrowseApi.class,
             CacheApi.class,
             ClusterApi.class,
@@ -98,6 +101,7 @@ class PinnedResponsesTest {
             RemovalApi.class,
             SearchApi.class,
             SessionApi.class,
+            SpendingApi.class,
             StatementApi.class,
             StoreApi.class,
             WebhookApi.class,

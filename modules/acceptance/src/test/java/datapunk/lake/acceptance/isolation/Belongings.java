@@ -249,6 +249,7 @@ record Belongings(Account member, TestDatabase database) {
                         + member.own("GET /api/privacy-zones").at("/zones/0/id"),
                 "{'enabled':false}");
         addShareLinks(member, "{'from':'2019-04-09','to':'2019-04-10'}", "{'from':'{year}-05-05','photos':true}");
+        member.put("payment", member.own("GET /api/payments").at("/payments/0/id"));
         member.put("result", member.own("GET /api/search?q=soup").at("/results/0/id"));
     }
 }

@@ -41,6 +41,8 @@ final class ReadCases {
             GET /api/listening?place={town} | {word}
             GET /api/payments | Bakery of {word}
             GET /api/payments?q=bakery&currency=EUR | 'moneyOut':'-{steps}.50'
+            GET /api/payments/{payment}/links | 'amount':'{steps}.50'
+            GET /api/spending | Bakery of {word}
             GET /api/search?q=ramen | {word}
             GET /api/search?person=holm | {word}
             GET /api/search/quotes?q=whose+soup+is+ready | {word}

@@ -188,6 +188,11 @@ final class WriteCases {
                 "POST /api/corrections",
                 "{'corrections':[{'kind':'name-document','document':'{document}','name':'Changed'}]}",
                 "correction");
+        add(
+                BY_ID,
+                "POST /api/corrections",
+                "{'corrections':[{'kind':'unlink-payment','payment':'{payment}','link':'place'}]}",
+                "correction");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
         add(BY_ID, "DELETE /api/corrections/{batch}?batch=true", "", "correction");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sends requests about payments with a token or a key. */
-record PaymentAccount(LakeUnderTest lake, String secret) {
+public record PaymentAccount(LakeUnderTest lake, String secret) {
     /** Two equal payments, a formula, and an amount that a double would round. No entry has a time. */
     static final String BANK = """
             Booking date,IBAN,Counterparty,Purpose,Amount,Currency
@@ -42,21 +42,24 @@ record PaymentAccount(LakeUnderTest lake, String secret) {
     }
 
     /** Joins some fields of each object in an array. */
-    static List<String> list(JsonObject json, String array, String... fields) {
+    public static List<String> list(JsonObject json, String array, String... fields) {
         return json.getJsonArray(array).stream()
                 .map(row -> Stream.of(fields).map(((JsonObject) row)::getString).collect(Collectors.joining(" ")))
                 .toList();
     }
 
-    HttpResponse<String> send(String method, String path, String body) {
+    /** Sends a request. Single quotes in its body become double ones. */
+    public HttpResponse<String> send(String method, String path, String body) {
         return new MemberLake(lake).send(secret, method, path, body.replace('\'', '"'));
     }
 
-    JsonObject get(String path) {
+    /** Reads a route that must answer with 200. */
+    public JsonObject get(String path) {
         return json(200, send("GET", path, ""));
     }
 
-    PaymentAccount createKey(List<String> kinds) {
+    /** Returns the same account with a new key for these kinds of data. */
+    public PaymentAccount createKey(List<String> kinds) {
         String body = JsonObject.of("name", "Assistant", "kinds", kinds).encode();
         return new PaymentAccount(
                 lake, json(201, send("POST", "/api/keys", body)).getString("key"));

@@ -42,7 +42,7 @@ public final class PaymentApi {
             Optional<String> next,
             @JsonField(omitEmpty = true) Optional<Totals> totals) implements BusMessage {}
 
-    /** A payment in a list. Its ID is also that of its entry. */
+    /** A payment in a list. Its ID is also that of its entry. A pending one has no role. */
     public record ListedPayment(
             ItemId id,
             String source,
@@ -53,7 +53,8 @@ public final class PaymentApi {
             String account,
             String method,
             @JsonField(omitEmpty = true) String originalAmount,
-            @JsonField(omitEmpty = true) String originalCurrency) {}
+            @JsonField(omitEmpty = true) String originalCurrency,
+            @JsonField(omitEmpty = true) Optional<SpendingApi.Role> role) {}
 
     /**
      * The sums of all pages.

@@ -1,5 +1,6 @@
 package datapunk.lake.search.booking;
 
+import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.store.PaymentAmount;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -34,6 +35,11 @@ public record Price(BigDecimal amount, String currency) {
                         all.stream().map(Price::amount).reduce(BigDecimal.ZERO, BigDecimal::add),
                         all.getFirst().currency))
                 .toList();
+    }
+
+    /** Returns it as the API has it. */
+    public SpendingApi.Amount toAmount() {
+        return new SpendingApi.Amount(amount.toPlainString(), currency);
     }
 
     /** Returns the same without its sign. */

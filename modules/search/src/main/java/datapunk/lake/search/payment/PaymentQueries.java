@@ -6,6 +6,7 @@ import datapunk.lake.bus.search.PaymentApi.ListPayments;
 import datapunk.lake.bus.search.PaymentApi.ListedPayment;
 import datapunk.lake.bus.search.PaymentApi.PaymentList;
 import datapunk.lake.bus.search.PaymentApi.Totals;
+import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.correction.CorrectionJson;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** Reads pages of payments and their totals. Its calls block, and must run within the result budget. */
@@ -47,7 +49,7 @@ public final class PaymentQueries {
     }
 
     /** Reads one page, and the totals if it is the first. */
-    public PaymentList list(ListPayments request) {
+    public PaymentList list(ListPayments request, Function<ItemId, Optional<SpendingApi.Role>> roles) {
         Tuple values = bindFilter(request.owner(), request.filter());
         request.after()
                 .ifPresentOrElse(
@@ -57,7 +59,7 @@ public final class PaymentQueries {
                 queries.rows("page", values.addLong(request.limit() + 1L)).await();
         List<ListedPayment> page = rows.stream()
                 .limit(request.limit())
-                .map(PaymentQueries::toPayment)
+                .map(row -> toPayment(row, roles))
                 .toList();
         Optional<String> next = rows.size() > page.size()
                 ? Optional.of(page.getLast().id().text() + page.getLast().bookedOn())
@@ -143,10 +145,11 @@ public final class PaymentQueries {
                 .addUUID(id.item());
     }
 
-    private static ListedPayment toPayment(Row row) {
+    private static ListedPayment toPayment(Row row, Function<ItemId, Optional<SpendingApi.Role>> roles) {
+        var id = new ItemId(row.getOffsetDateTime(0).toInstant().toEpochMilli(), row.getUUID(1));
         JsonObject attributes = row.getJsonObject(6);
         return new ListedPayment(
-                new ItemId(row.getOffsetDateTime(0).toInstant().toEpochMilli(), row.getUUID(1)),
+                id,
                 row.getString(2),
                 row.getString(3),
                 row.getString(4),
@@ -155,7 +158,8 @@ public final class PaymentQueries {
                 readText(attributes, "account", ""),
                 readText(attributes, "method", "other"),
                 readText(attributes, "originalAmount", ""),
-                readText(attributes, "originalCurrency", ""));
+                readText(attributes, "originalCurrency", ""),
+                roles.apply(id));
     }
 
     private static String readText(JsonObject attributes, String name, String otherwise) {

@@ -48,7 +48,7 @@ public final class MerchantNames {
     }
 
     /** Does the same with their {@link #listWords}. */
-    static boolean hasName(List<String> counterparty, List<String> name) {
+    public static boolean hasName(List<String> counterparty, List<String> name) {
         String wanted = String.join("", name);
         if (wanted.isEmpty() || PRIVATE_PLACES.contains(wanted)) {
             return false;
@@ -82,7 +82,7 @@ public final class MerchantNames {
     }
 
     /** Lists the words of a text, so that "Müller", "MUELLER" and "Muller" are equal. */
-    static List<String> listWords(String text) {
+    public static List<String> listWords(String text) {
         return Tokens.sequence(text).stream()
                 .map(word -> word.replace("ae", "a").replace("oe", "o").replace("ue", "u"))
                 .toList();

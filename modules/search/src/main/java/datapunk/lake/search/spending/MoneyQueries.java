@@ -12,6 +12,8 @@ import io.vertx.sqlclient.Pool;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads the {@link MoneyRecords} of any account, and whether they have changed. Calls block. */
 public final class MoneyQueries {
@@ -21,12 +23,14 @@ public final class MoneyQueries {
     private final Bus bus;
     private final PaymentQueries payments;
     private final BookingQueries bookings;
+    private final EmailQueries emails;
 
     /** Reads from this pool, and asks the store for changes. */
     public MoneyQueries(Bus bus, Pool pool) {
         this.bus = bus;
         payments = new PaymentQueries(pool);
         bookings = new BookingQueries(pool);
+        emails = new EmailQueries(pool);
     }
 
     /** Returns the head, whose backlog is that of these records after a generation. */
@@ -36,15 +40,23 @@ public final class MoneyQueries {
     }
 
     MoneyRecords read(Owner owner, RequestScope request) {
+        return runWithinBudget(owner, request, () -> {
+            List<LinkPayment> edits = payments.listEdits(owner);
+            return new MoneyRecords(
+                    payments.listBooked(owner),
+                    new PaymentEdits(edits, edits.isEmpty() ? Map.of() : payments.readReplacements(owner)),
+                    bookings.listBookings(owner),
+                    bookings.listOrders(owner));
+        });
+    }
+
+    <T> T readEmails(Owner owner, RequestScope request, Function<EmailQueries, T> query) {
+        return runWithinBudget(owner, request, () -> query.apply(emails));
+    }
+
+    private <T> T runWithinBudget(Owner owner, RequestScope request, Supplier<T> query) {
         try (RequestScope scope = request.openChild()) {
-            return bus.results().run(owner, scope, _ -> {
-                List<LinkPayment> edits = payments.listEdits(owner);
-                return new MoneyRecords(
-                        payments.listBooked(owner),
-                        new PaymentEdits(edits, edits.isEmpty() ? Map.of() : payments.readReplacements(owner)),
-                        bookings.listBookings(owner),
-                        bookings.listOrders(owner));
-            });
+            return bus.results().run(owner, scope, _ -> query.get());
         }
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.search.spending;
 
+import datapunk.lake.bus.search.SpendingApi.Role;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.correction.Correction.PaymentLink;
 import datapunk.lake.search.booking.Booking;
@@ -7,10 +8,12 @@ import datapunk.lake.search.booking.Order;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -67,6 +70,21 @@ public final class MoneyRecords {
         return Optional.ofNullable(byId.get(id.item()));
     }
 
+    /** Finds what a payment counts as, unless it is pending. */
+    public Optional<Role> findRole(ItemId id) {
+        return find(id).map(this::findRole);
+    }
+
+    Role findRole(BookedPayment payment) {
+        if (isTransfer(payment)) {
+            return Role.TRANSFER;
+        }
+        if (payment.isDebit()) {
+            return Role.EXPENSE;
+        }
+        return refunds.findRefunded(payment).isPresent() ? Role.REFUND : Role.INCOME;
+    }
+
     boolean isTransfer(BookedPayment payment) {
         return transfers.containsKey(payment.id().item());
     }
@@ -75,13 +93,28 @@ public final class MoneyRecords {
         return transfers.getOrDefault(payment.id().item(), Optional.empty());
     }
 
-    boolean isExpense(BookedPayment payment) {
+    /** Whether a payment is a debit and no transfer. */
+    public boolean isExpense(BookedPayment payment) {
         return payment.isDebit() && !isTransfer(payment);
     }
 
     /** Returns what an expense cost after its refunds. */
-    Price computeNet(BookedPayment expense) {
+    public Price computeNet(BookedPayment expense) {
         return new Price(refunds.computeNet(expense), expense.price().currency());
+    }
+
+    /** Finds the instant of the place that the user has given to a payment. It is empty if they have removed its place. */
+    public Optional<OptionalLong> findPlaceEdit(BookedPayment payment) {
+        return edits.find(PaymentLink.PLACE, payment).map(PaymentEdits.Edit::at);
+    }
+
+    /** Whether a payment is for an online order. This does not depend on a caller's rights, so that all get the same sums. */
+    public boolean isOnline(BookedPayment payment, ZoneId zone) {
+        return MerchantNames.isWebShop(payment.counterparty())
+                || edits.find(PaymentLink.RECEIPT, payment)
+                        .map(edit -> edit.other().flatMap(receipts::find).isPresent())
+                        .orElseGet(() -> receipts.listByAmount(payment).stream()
+                                .anyMatch(receipt -> receipt.explains(payment, zone)));
     }
 
     /** Lists the payments whose stored days are in a range, with both ends. */

@@ -33,6 +33,9 @@ record Receipt(
     /** A receipt is at most this many days older than its payment. */
     static final int MAX_DAYS = 14;
 
+    /** The time of one whose day is unknown, which is long before any payment. */
+    static final long UNDATED = ItemId.FIRST_TIME;
+
     LocalDate findDay(ZoneId zone) {
         return LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
     }

@@ -72,7 +72,7 @@ final class ReceiptIndex {
                 first.title() + (items.size() > 1 ? ", …" : ""),
                 first.seller(),
                 first.reference(),
-                first.id().hasTime() ? first.id().time() : 0,
+                first.id().hasTime() ? first.id().time() : Receipt.UNDATED,
                 collectEmails(items.stream().map(Order::email)));
         items.forEach(item -> byRecord.put(item.id().item(), receipt));
         Stream.concat(Stream.of(items), group(items, Order::shipment).stream())
@@ -90,7 +90,7 @@ final class ReceiptIndex {
                 first.reference(),
                 first.orderedOn()
                         .map(day -> day.atTime(NOON).toInstant(ZoneOffset.UTC).toEpochMilli())
-                        .orElse(0L),
+                        .orElse(Receipt.UNDATED),
                 collectEmails(legs.stream().map(Booking::email)));
         legs.forEach(leg -> byRecord.put(leg.id().item(), receipt));
         List<Price> prices = legs.stream().flatMap(leg -> leg.price().stream()).toList();

@@ -4,6 +4,8 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.correction.CorrectionJson;
@@ -14,10 +16,12 @@ import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.request.Params;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 
@@ -46,7 +50,9 @@ public final class CorrectionRoutes {
         DeletionApi.Options options = corrections.getFirst() instanceof Correction.Delete
                 ? DeletionRoutes.options(sent.getFirst())
                 : DeletionApi.Options.DEFAULT;
-        bus.ask(StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options))
+        checkPayments(Caller.of(ctx), corrections)
+                .compose(_ -> bus.ask(
+                        StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options)))
                 .onSuccess(done -> {
                     ctx.response().setStatusCode(201);
                     if (corrections.getFirst() instanceof Correction.Delete) {
@@ -61,6 +67,18 @@ public final class CorrectionRoutes {
                     }
                 })
                 .onFailure(ctx::fail);
+    }
+
+    /** The store knows nothing of the links of payments, so search checks them. */
+    private Future<?> checkPayments(Caller caller, List<Correction> corrections) {
+        List<Correction.LinkPayment> edits = corrections.stream()
+                .filter(Correction.LinkPayment.class::isInstance)
+                .map(Correction.LinkPayment.class::cast)
+                .toList();
+        var asker = new AnswersApi.Asker(caller.owner(), caller.allowed(), ZoneOffset.UTC, 0);
+        return edits.isEmpty()
+                ? Future.succeededFuture()
+                : bus.ask(SpendingApi.CHECK, new SpendingApi.CheckEdits(asker, edits));
     }
 
     private static List<JsonObject> corrections(RoutingContext ctx) {

@@ -5,13 +5,11 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.PaymentApi;
 import datapunk.lake.model.kind.KindGroup;
-import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,8 +24,6 @@ public final class PaymentRoutes {
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 1000;
     private static final int MAX_QUERY_LENGTH = 200;
-    private static final Fault FORBIDDEN =
-            Fault.user("api-key-forbidden", "This API key may not read payments. Create a key that includes money.");
 
     private final Bus bus;
 
@@ -42,13 +38,10 @@ public final class PaymentRoutes {
     }
 
     private void list(RoutingContext ctx) {
-        Caller caller = Caller.of(ctx);
-        if (!caller.allowed().contains(KindGroup.MONEY)) {
-            throw FORBIDDEN.exception();
-        }
+        require(ctx, KindGroup.MONEY, "payments");
         var params = new Params(SearchParams.of(ctx, PARAMETERS));
         var request = new PaymentApi.ListPayments(
-                caller.owner(),
+                Caller.of(ctx).owner(),
                 readFilter(params),
                 params.integer("limit", DEFAULT_LIMIT, 1, MAX_LIMIT),
                 params.text("after"));
@@ -57,16 +50,12 @@ public final class PaymentRoutes {
     }
 
     private static PaymentApi.Filter readFilter(Params params) {
-        Optional<LocalDate> from = readDay(params, "from");
-        Optional<LocalDate> to = readDay(params, "to");
-        if (from.isPresent() && to.isPresent() && !to.get().isAfter(from.get())) {
-            throw Params.malformed("to", "must be later than from. The end of the period is exclusive.");
-        }
+        DayRange days = DayRange.read(params);
         Optional<String> currency = params.text("currency").map(code -> code.toUpperCase(Locale.ROOT));
         if (currency.isPresent() && !currency.get().matches("[A-Z0-9]{2,10}")) {
             throw Params.malformed("currency", "must be a code such as EUR.");
         }
-        return new PaymentApi.Filter(readWords(params), from, to, params.text("account"), currency);
+        return new PaymentApi.Filter(readWords(params), days.from(), days.to(), params.text("account"), currency);
     }
 
     private static List<String> readWords(Params params) {
@@ -80,11 +69,13 @@ public final class PaymentRoutes {
                 .toList();
     }
 
-    private static Optional<LocalDate> readDay(Params params, String name) {
-        Optional<String> day = params.text(name);
-        if (day.isPresent() && !day.get().matches("\\d{4}-\\d\\d-\\d\\d")) {
-            throw Params.malformed(name, "must be a date such as 2024-04-01.");
+    /** Refuses a key without a kind of data. */
+    static void require(RoutingContext ctx, KindGroup group, String what) {
+        if (!Caller.of(ctx).allowed().contains(group)) {
+            throw Fault.user(
+                            "api-key-forbidden",
+                            "This API key may not read " + what + ". Create a key that includes " + group.code() + ".")
+                    .exception();
         }
-        return day.map(text -> LocalDate.ofEpochDay(PeriodParser.day(name, text)));
     }
 }

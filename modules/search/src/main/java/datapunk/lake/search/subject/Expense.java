@@ -1,8 +1,7 @@
-package datapunk.lake.search.spending;
+package datapunk.lake.search.subject;
 
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
-import datapunk.lake.search.subject.Site;
 import java.time.LocalDate;
 
 /**

@@ -1,17 +1,14 @@
-package datapunk.lake.search.spending;
+package datapunk.lake.search.subject;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Fix;
-import datapunk.lake.model.correction.Correction.PaymentLink;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.payment.BookedPayment;
 import datapunk.lake.search.payment.BookedPayment.Timing;
-import datapunk.lake.search.spending.PaymentEdits.Edit;
-import datapunk.lake.search.spending.PaymentLocator.Location;
-import datapunk.lake.search.subject.CallerData;
-import datapunk.lake.search.subject.Site;
-import datapunk.lake.search.subject.TimelineOutline;
+import datapunk.lake.search.spending.MoneyRecords;
+import datapunk.lake.search.subject.PaymentLocator.Location;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,39 +16,49 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives the expenses of a period their local days and places, for one request. Calls block. */
 public final class ExpenseReader {
+    private final TimelineOutline timeline;
     private final MoneyRecords money;
     private final ZoneId zone;
-    private final TimelineOutline timeline;
     private final PaymentLocator locator;
-    private final LocalDate first;
-    private final LocalDate last;
-    private final boolean hasPlaces;
+    private final List<BookedPayment> payments;
 
     /** Reads the payments and the timeline of some days, with both ends. The caller must be allowed to read money. */
     public ExpenseReader(CallerData data, Optional<LocalDate> from, Optional<LocalDate> to) {
         money = data.readMoney();
         zone = data.asker().zone();
-        List<BookedPayment> all = money.listPayments();
-        first = from.orElseGet(
-                        () -> all.isEmpty() ? LocalDate.EPOCH : all.getFirst().storedDay())
-                .minusDays(1);
-        last = to.orElseGet(
-                        () -> all.isEmpty() ? LocalDate.EPOCH : all.getLast().storedDay())
-                .plusDays(PaymentLocator.MAX_DELAY_DAYS + 1L);
-        hasPlaces =
-                data.allows(KindGroup.PLACES) && !money.listBetween(first, last).isEmpty();
+        LocalDate first = from.map(day -> day.minusDays(1)).orElse(LocalDate.MIN);
+        LocalDate last =
+                to.map(day -> day.plusDays(PaymentLocator.MAX_DELAY_DAYS + 1L)).orElse(LocalDate.MAX);
+        payments = money.listPayments().stream()
+                .filter(payment -> listDays(payment).anyMatch(day -> !day.isBefore(first) && !day.isAfter(last)))
+                .toList();
+        NavigableSet<LocalDate> days =
+                payments.stream().flatMap(this::listDays).collect(Collectors.toCollection(TreeSet::new));
+        timeline = days.isEmpty()
+                ? new TimelineOutline(JsonObject.of(), zone)
+                : readTimeline(data, days.first(), days.last());
+        locator = new PaymentLocator(timeline);
+    }
+
+    /** Reads the timeline that the payments of some days need. It is empty if the caller may not read places. */
+    public static TimelineOutline readTimeline(CallerData data, LocalDate first, LocalDate last) {
         var around = new Period(
-                (first.toEpochDay() - PaymentLocator.MAX_DELAY_DAYS - 1) * Fix.DAY, (last.toEpochDay() + 2) * Fix.DAY);
-        timeline = new TimelineOutline(
-                hasPlaces
+                Math.max(ItemId.FIRST_TIME, (first.toEpochDay() - PaymentLocator.MAX_DELAY_DAYS - 2) * Fix.DAY),
+                Math.min(ItemId.LAST_TIME, (last.toEpochDay() + 3) * Fix.DAY));
+        return new TimelineOutline(
+                data.allows(KindGroup.PLACES)
                         ? data.read(new Question.Outline(data.asker().owner(), around, false, false))
                         : JsonObject.of(),
-                zone);
-        locator = new PaymentLocator(timeline);
+                data.asker().zone());
     }
 
     /**
@@ -59,14 +66,19 @@ public final class ExpenseReader {
      * select by the day that it needs.
      */
     public List<Expense> list() {
-        return money.listBetween(first, last).stream()
-                .filter(money::isExpense)
-                .map(this::read)
-                .toList();
+        return payments.stream().filter(money::isExpense).map(this::read).toList();
+    }
+
+    /** Lists the day of a payment, and that of the place which the user has given to it. */
+    private Stream<LocalDate> listDays(BookedPayment payment) {
+        OptionalLong at = money.findPlaceEdit(payment).orElse(OptionalLong.empty());
+        return at.isEmpty()
+                ? Stream.of(payment.storedDay())
+                : Stream.of(payment.storedDay(), LocalDate.ofEpochDay(Math.floorDiv(at.getAsLong(), Fix.DAY)));
     }
 
     /** Describes an expense of the period. */
-    Expense read(BookedPayment payment) {
+    public Expense read(BookedPayment payment) {
         long stored = payment.id().time();
         LocalDate day =
                 payment.timing() == Timing.INSTANT ? timeline.findDay(stored, Site.UNKNOWN) : payment.storedDay();
@@ -75,8 +87,7 @@ public final class ExpenseReader {
             case WALL_CLOCK -> convertWallClock(stored);
             case INSTANT -> stored;
         };
-        Location location = (hasPlaces ? locate(payment, day, start) : Optional.<Location>empty())
-                .orElse(new Location(Site.UNKNOWN, day));
+        Location location = locate(payment, day, start).orElse(new Location(Site.UNKNOWN, day));
         return new Expense(payment, day, start, money.computeNet(payment), location.site(), location.day());
     }
 
@@ -92,31 +103,20 @@ public final class ExpenseReader {
     }
 
     private Optional<Location> locate(BookedPayment payment, LocalDate day, long start) {
-        Optional<Edit> edit = money.edits.find(PaymentLink.PLACE, payment);
+        Optional<OptionalLong> edit = money.findPlaceEdit(payment);
         if (edit.isPresent()) {
-            return edit.get().at().stream()
-                    .mapToObj(locator::locate)
-                    .flatMap(Optional::stream)
-                    .findAny();
+            return edit.get().isEmpty()
+                    ? Optional.empty()
+                    : locator.locate(edit.get().getAsLong());
         }
         if (!PaymentLocator.isInPerson(payment)) {
             return Optional.empty();
         }
-        if (isOnline(payment)) {
+        if (money.isOnline(payment, zone)) {
             return locator.findByName(payment, day); // A hotel that was booked online is often paid at its desk.
         }
         return payment.timing() == Timing.DAY
                 ? locator.findByName(payment, day).or(() -> locator.findArea(payment, day))
                 : locator.locate(start);
-    }
-
-    /** It does not depend on the caller's rights or on the index, so that all callers get the same sums. */
-    private boolean isOnline(BookedPayment payment) {
-        return MerchantNames.isWebShop(payment.counterparty())
-                || money.edits
-                        .find(PaymentLink.RECEIPT, payment)
-                        .map(edit -> edit.other().flatMap(money.receipts::find).isPresent())
-                        .orElseGet(() -> money.receipts.listByAmount(payment).stream()
-                                .anyMatch(receipt -> receipt.explains(payment, zone)));
     }
 }

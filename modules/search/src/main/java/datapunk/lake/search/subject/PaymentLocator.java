@@ -1,8 +1,7 @@
-package datapunk.lake.search.spending;
+package datapunk.lake.search.subject;
 
 import datapunk.lake.search.payment.BookedPayment;
-import datapunk.lake.search.subject.Site;
-import datapunk.lake.search.subject.TimelineOutline;
+import datapunk.lake.search.spending.MerchantNames;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +22,9 @@ import java.util.Optional;
  * example, 1,200 JPY that are booked two days after a return from Kyoto belong to Japan, and to Kyoto only if the user
  * was in no other Japanese town on those days.
  */
-final class PaymentLocator {
-    static final int MAX_DELAY_DAYS = 5;
+public final class PaymentLocator {
+    /** How many days a booking day can be after the payment. */
+    public static final int MAX_DELAY_DAYS = 5;
 
     private final TimelineOutline timeline;
     private final Map<LocalDate, List<Presence>> days = new HashMap<>();
