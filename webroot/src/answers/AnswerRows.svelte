@@ -6,7 +6,7 @@
   import { saveAs } from '../settings/saveFile'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
-  import { formatAmount } from './amounts'
+  import { formatRow } from './amounts'
   import { listSides, nameSides } from './interpretation'
   import { linkGroup } from './links'
   import { nameGroup, translateDetail } from './names'
@@ -27,7 +27,8 @@
     load: async (signal, shown) => (shown?.length ? fetchRows(firstPage.length, Math.min(MAX_ROWS, shown.length), signal) : []),
   })
   const rows = $derived([...firstPage, ...(further.value ?? [])])
-  const largest = $derived(Math.max(...rows.map((row) => row.value ?? 0)))
+  /** The bars of each currency have their own scale. */
+  const largest = $derived(rows.reduce((most, { currency, value = 0 }) => most.set(currency, Math.max(value, most.get(currency) ?? 0)), new Map<string | undefined, number>()))
   const sides = $derived(listSides(markVenue(query)))
   const sideNames = $derived(nameSides(sides))
 
@@ -57,9 +58,9 @@
         <RecordLink {answer} {row} />
       {:else}
         {@const detail = [translateDetail(query, row), row.from_photos && describePhotoShare(row)].filter(Boolean).join(' · ')}
-        <a href={linkGroup(query, row)} style:--share="{(100 * row.value) / (largest || 1)}%">
-          <span><bdi>{sideNames[i]?.label ?? nameGroup(query, row)}</bdi> <bdi class="dim">{detail}</bdi></span>
-          <span class="num">{formatAmount({ ...answer, interpretation: sides[i] ?? query }, row.value)}</span>
+        <a href={linkGroup(query, row)} style:--share="{(100 * row.value) / (largest.get(row.currency) || 1)}%">
+          <span><bdi>{sideNames[i % sides.length]?.label ?? nameGroup(query, row)}</bdi> <bdi class="dim">{detail}</bdi></span>
+          <span class="num">{formatRow({ ...answer, interpretation: sides[i % sides.length] ?? query }, row)}</span>
         </a>
       {/if}
     </li>

@@ -3,7 +3,7 @@
   import { w } from '../words'
   import { clock, dayOf, shortDay, shortDayAndYear, spanText } from '../words/format'
   import { townName } from '../words/towns'
-  import { formatAmount, formatDistance } from './amounts'
+  import { formatAmount, formatDistance, formatRowPrice } from './amounts'
   import { linkRecord } from './links'
   import { isVenue, nameRecord } from './names'
 
@@ -14,10 +14,10 @@
   const isOfOnePlace = $derived(query.subject === 'visits' && isVenue(query))
   const name = $derived(isOfOnePlace ? '' : nameRecord(query, row.name) || (row.sport && w.entries.untitled.workout))
   const milliseconds = $derived(Date.parse(row.end) - Date.parse(row.start))
-  /** A birthday, a home or an appointment of whole days has no time of day, and photos do not tell how long a stay was. */
+  /** A birthday, a home, an appointment of whole days and many payments have no time of day, and photos do not tell how long a stay was. */
   const hasClock = $derived.by(() => {
     const isWholeDays = milliseconds > 0 && [row.start, row.end].every((instant) => new Date(instant).toLocaleTimeString('sv', { timeZone: row.zone }) === '00:00:00')
-    return !row.from_photos && !['birthdays', 'homes'].includes(query.subject) && !(isWholeDays && ['events', 'encounters'].includes(query.subject))
+    return !row.from_photos && !['birthdays', 'homes', 'spending', 'purchases'].includes(query.subject) && !(isWholeDays && ['events', 'encounters'].includes(query.subject))
   })
   const time = $derived.by(() => {
     const day = shortDayAndYear(dayOf(row.date))
@@ -27,7 +27,7 @@
   })
   const details = $derived.by(() => {
     const isDistance = answer.unit === 'm' && query.measure !== 'elevation'
-    const amount = row.value !== undefined && !isDistance ? formatAmount(answer, row.value) : hasClock && milliseconds && spanText(milliseconds)
+    const amount = formatRowPrice(row) || (row.value !== undefined && !isDistance ? formatAmount(answer, row.value) : hasClock && milliseconds && spanText(milliseconds))
     const town = name && row.town && query.subject !== 'birthdays' && !row.name.includes(row.town) && townName(row.town)
     return [town, amount, row.distance_m && formatDistance(row.distance_m), row.from_photos && w.life.fromPhotos].filter(Boolean).join(' · ')
   })

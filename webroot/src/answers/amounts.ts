@@ -1,16 +1,18 @@
-import type { Answer, HistoryQuery } from '../api/answers'
+import type { Answer, AnswerRow, HistoryQuery } from '../api/answers'
+import { formatAmount as formatPayment } from '../logic/payments'
 import { unitLength, unitName } from '../vitals/pace'
 import { valueText } from '../vitals/units'
 import { w } from '../words'
 import type { Bound, Group, Topic, ValueOf } from '../words/answer-phrases'
 import { decimal, distanceText, spanText } from '../words/format'
+import { locale } from '../words/locale'
 import { chooseGroupNoun, chooseTopic, isDaily } from './topics'
 
 type Unit = NonNullable<Answer['unit']>
 
 const DAY_SECONDS = 86_400
 const MEASURE_UNITS: Record<Exclude<ValueOf<'measure'>, 'value'>, Unit> = {
-  count: 'count', distance: 'm', duration: 's', days: 'day', nights: 'night', heart_rate: 'bpm', energy: 'kcal', elevation: 'm',
+  count: 'count', distance: 'm', duration: 's', days: 'day', nights: 'night', heart_rate: 'bpm', energy: 'kcal', elevation: 'm', amount: 'money',
 }
 
 /** A limit comes without its unit, also in a question that has no answer. Any other series is a phase of sleep. */
@@ -28,9 +30,16 @@ export function countNoun(value: number, noun: Topic | Group): string {
 /** Keeps a decimal for longer than other pages do, so that the longest runs can be told apart. */
 export const formatDistance = (metres: number): string => (metres < 1000 || metres > 200_000 ? distanceText(metres) : `${decimal(metres / unitLength(), 1)}\u00a0${unitName()}`)
 
+/** What was spent has no sign. */
+const formatPrice = (amount: string, currency: string): string => formatPayment(amount, currency).replace('+', '')
+
+/** The exact amount of a row that is about money, and otherwise nothing. */
+export const formatRowPrice = ({ amount, currency }: AnswerRow): string => (amount && currency ? formatPrice(amount, currency) : '')
+
 function formatValue(query: HistoryQuery, unit: Unit, value: number): string {
   const { subject, operation, measure, by, kind = '' } = query
   if (unit === 'count') return countNoun(value, subject === 'countries' ? 'country' : operation === 'count' && by ? chooseGroupNoun(query, by) : chooseTopic(query))
+  if (unit === 'money') return formatPrice(String(value), query.currency ?? 'XXX')
   if (unit === 'day' || unit === 'night') return countNoun(value, unit)
   if (unit === 's' && subject === 'homes') return countNoun(value / DAY_SECONDS, 'day')
   if (unit === 's') return value < 60 ? `${decimal(value, 0)}\u00a0s` : spanText(value * 1000)
@@ -38,8 +47,14 @@ function formatValue(query: HistoryQuery, unit: Unit, value: number): string {
   return unit === 'm' && subject !== 'health' && measure !== 'elevation' ? formatDistance(value) : valueText({ kind, unit }, value)
 }
 
-/** A value of the answer or of one of its rows, with its unit. */
-export const formatAmount = ({ unit = 'count', interpretation }: Pick<Answer, 'unit' | 'interpretation'>, value: number): string => formatValue(interpretation, unit, value)
+/** A value of the answer with its unit. Money is shown exactly, and once for each currency. */
+export function formatAmount({ unit = 'count', interpretation, amounts }: Pick<Answer, 'unit' | 'interpretation' | 'amounts'>, value: number): string {
+  return amounts ? new Intl.ListFormat(locale.tag).format(amounts.map(({ amount, currency }) => formatPrice(amount, currency))) : formatValue(interpretation, unit, value)
+}
+
+/** The value of a row with its unit. */
+export const formatRow = ({ unit = 'count', interpretation }: Pick<Answer, 'unit' | 'interpretation'>, row: AnswerRow): string =>
+  formatRowPrice(row) || formatValue(interpretation, unit, row.value ?? 0)
 
 /**
  * Limits are included, so "over" and "under" arrive a hundredth, or for whole numbers one, beyond the number.

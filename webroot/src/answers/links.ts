@@ -10,7 +10,7 @@ interface Linked {
 }
 
 /** The subjects whose records open on the page of their day. */
-const DAY_ENTRIES = ['plays', 'watches', 'events', 'posts', 'searches', 'pages', 'encounters']
+const DAY_ENTRIES = ['plays', 'watches', 'events', 'posts', 'searches', 'pages', 'encounters', 'spending']
 
 function findOwnPage({ subject, channel, person_id: person }: HistoryQuery, { id, date, name = '' }: Linked): Route | undefined {
   if (subject === 'trips') return { page: 'trip', id: date }
@@ -18,7 +18,7 @@ function findOwnPage({ subject, channel, person_id: person }: HistoryQuery, { id
   if (!id) return undefined
   if (subject === 'workouts') return { page: 'vitals', id }
   if (subject === 'photos') return { page: 'day', id: date, photo: id }
-  if (subject === 'notes') return { page: 'search', search: { record: id } }
+  if (subject === 'notes' || subject === 'purchases') return { page: 'search', search: { record: id } }
   if (channel === 'email') return { page: 'mail', id }
   if (channel === 'chat' || channel === 'call') return messageRoute(id)
   return DAY_ENTRIES.includes(subject) ? { page: 'day', id: date, entry: id } : undefined

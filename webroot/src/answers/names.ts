@@ -9,7 +9,7 @@ import { townName } from '../words/towns'
 export const WEEKDAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const
 const A_MONDAY = dayOf('2024-01-01')
 const ENGLISH_COUNTRIES = new Intl.DisplayNames('en', { type: 'region' })
-const SUBJECTS_WITH_TITLES = ['watches', 'events', 'posts', 'searches', 'pages', 'notes', 'plays', 'workouts']
+const SUBJECTS_WITH_TITLES = ['watches', 'events', 'posts', 'searches', 'pages', 'notes', 'plays', 'workouts', 'spending', 'purchases']
 const SUBJECTS_WITH_PEOPLE = ['contact', 'birthdays']
 
 export const formatDay = (date: string | undefined): string => (date ? longDay(dayOf(date)) : '')

@@ -35,7 +35,7 @@ function describeWeekdays({ weekdays = [] }: HistoryQuery): string {
 function describePlace(query: HistoryQuery): string {
   const { place = '', place_id: id = '', direction, subject, operation } = query
   if (!place && !id) return ''
-  const isDestination = subject === 'trips' || (subject === 'homes' && (operation === 'first' || operation === 'last'))
+  const isDestination = subject === 'trips' || (subject === 'purchases' && ['flight', 'train', 'bus'].includes(query.kind ?? '')) || (subject === 'homes' && (operation === 'first' || operation === 'last'))
   const way = direction === 'to' || direction === 'from' ? direction : isDestination ? 'to' : undefined
   return w.answers.conditions.place(isCountryCode(id) ? country(id) : translatePlace(place), id === 'abroad' ? id : isVenue(query) ? 'venue' : 'area', id, way)
 }
@@ -60,7 +60,7 @@ function describeHours({ hours }: HistoryQuery): string {
 /** Whether the limits apply to the total of a day, and not to a single record. */
 function limitsDays(query: HistoryQuery): boolean {
   const { operation, measure, by, bounded = '' } = query
-  const isDailyTotal = operation === 'count' && measure === 'days' && by === 'day' && ['distance', 'duration', 'energy', 'elevation'].includes(bounded)
+  const isDailyTotal = operation === 'count' && measure === 'days' && by === 'day' && ['distance', 'duration', 'energy', 'elevation', 'amount'].includes(bounded)
   return isDaily(query) || bounded === 'count' || isDailyTotal
 }
 
@@ -91,13 +91,14 @@ export function describeDays(query: HistoryQuery): string {
 
 /** Lists the conditions that follow the noun of the records. */
 export function listObjects(query: HistoryQuery): string[] {
-  const { subject, person, direction, service, artist, track, title, shows } = query
+  const { subject, person, direction, service, artist, track, title, shows, currency } = query
   const { conditions } = w.answers
   return [
     shows && w.answers.photoContent.condition(shows),
     title && conditions.title(title, subject), (artist ?? track) && conditions.music(artist, track),
     subject === 'birthdays' ? (query.person_id ?? person) && conditions.owner(query.person_id === ME ? undefined : person) : person && conditions.person(person, direction),
     service && conditions.service(SERVICES[service], subject), !limitsDays(query) && describeLimits(query),
+    !query.bounded && currency && conditions.currency(currency),
   ].flatMap((phrase) => phrase || [])
 }
 

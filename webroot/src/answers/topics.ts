@@ -1,9 +1,12 @@
 import type { HistoryQuery } from '../api/answers'
 import { kindName } from '../vitals/units'
 import { w } from '../words'
-import type { Group, Quantity, Topic, ValueOf } from '../words/answer-phrases'
+import type { Group, PurchaseTopic, Quantity, Topic, ValueOf } from '../words/answer-phrases'
 
 const KINDS_WITH_NOUN: Topic[] = ['film', 'episode', 'steps', 'floors', 'sleep']
+const PURCHASES: PurchaseTopic[] = [
+  'purchase_hotel', 'purchase_flight', 'purchase_train', 'purchase_bus', 'purchase_car', 'purchase_event', 'purchase_restaurant', 'purchase_order', 'purchase_booking',
+]
 const SLEEP_PHASES: Record<string, string> = { deep: 'deep_sleep', rem: 'rem_sleep', light: 'light_sleep' }
 const WORKOUT_MEASURES: ValueOf<'measure'>[] = ['heart_rate', 'energy', 'elevation']
 
@@ -19,6 +22,7 @@ export function chooseTopic(query: HistoryQuery): Topic {
   const { subject, mode, sport, channel, measure, kind } = query
   if (subject === 'days' || subject === 'countries' || subject === 'visits') return 'visits'
   if (subject === 'contact' && measure === 'duration') return 'call'
+  if (subject === 'purchases') return PURCHASES.find((topic) => topic === `purchase_${kind}`) ?? subject
   return mode ?? sport ?? channel ?? KINDS_WITH_NOUN.find((topic) => topic === kind) ?? subject
 }
 
@@ -33,6 +37,7 @@ export function findQuantity(query: HistoryQuery, measure: HistoryQuery['measure
 /** Returns the noun of a grouping. What a title is depends on the subject. */
 export function chooseGroupNoun({ subject, kind }: HistoryQuery, by: ValueOf<'by'>): Group | Topic {
   if (by !== 'title') return by
+  if (subject === 'spending') return 'payee'
   if (subject === 'watches' && kind) return kind === 'film' ? 'film' : 'series'
   return subject === 'pages' ? 'website' : subject === 'searches' ? 'term' : by
 }

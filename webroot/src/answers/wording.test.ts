@@ -155,6 +155,7 @@ test('the sides of a comparison are named by what sets them apart', async () => 
 const SUBJECTS: Record<HistoryQuery['subject'], NonNullable<Answer['unit']>> = {
   visits: 's', days: 'day', countries: 'day', trips: 'night', moves: 'm', contact: 's', workouts: 'm', steps: 'count', sleep: 's', plays: 's', photos: 'day',
   watches: 's', events: 's', posts: 'day', searches: 'day', pages: 'day', notes: 'day', health: 'kg', homes: 'day', encounters: 'day', birthdays: 'day',
+  spending: 'money', purchases: 'money',
 }
 
 /** One answer for each subject, operation and unit, with and without conditions. */

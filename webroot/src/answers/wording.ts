@@ -5,7 +5,7 @@ import { embolden, type Phrases } from '../words/answer-phrases'
 import { count, dayOf, today } from '../words/format'
 import { locale } from '../words/locale'
 import { townName } from '../words/towns'
-import { countNoun, describeRange, formatAmount } from './amounts'
+import { countNoun, describeRange, formatAmount, formatRow } from './amounts'
 import { listSides, nameSides } from './interpretation'
 import { capitalise, formatDay, formatHour, hasTitles, nameGroup, nameRecord, translateCode, translatePlace } from './names'
 import { buildPhrases, describeDays, joinPhrases, nameRecords } from './phrases'
@@ -50,6 +50,7 @@ function describeExtreme(answer: Answer, phrases: Phrases): string {
   const { sentences } = w.answers
   const [amount, day] = [formatAmount(answer, answer.value ?? 0), formatDay(answer.date)]
   if (phrases.quantity) return sentences.quantity.extreme(phrases, embolden(amount), day)
+  if (answer.unit === 'money' && !phrases.query.by) return sentences.money.extreme(phrases, embolden(amount), day)
   if (phrases.query.by || answer.unit === 'count') return sentences.extremeDay(phrases, amount, embolden(day))
   return sentences.extreme(phrases, embolden(amount), day, isFuture(answer))
 }
@@ -59,6 +60,7 @@ function describeTotal(answer: Answer, plain: Phrases): string {
   const { interpretation: query, value = 0, unit = 'count' } = answer
   const [amount, days, phrases] = [embolden(formatAmount(answer, value)), describeDays(query), addDays(plain)]
   const by = query.subject === 'countries' ? 'country' : query.by
+  if (unit === 'money') return sentences.money.total(phrases, amount)
   if (unit === 'day' && plain.quantity && !query.without) return sentences.quantity.days(plain, amount, describeRange(query))
   if (unit === 'day' && days) return sentences.selectedDays(plain, amount, days)
   if (by && unit === 'count') return sentences.distinct(phrases, amount, by)
@@ -87,6 +89,7 @@ function describeAverage(answer: Answer, phrases: Phrases): string {
   const per = nouns[query.by ?? (isOfNights ? 'night' : isDaily(query) ? 'day' : topic)][0]
   if (quantity && answer.unit !== 'day') return sentences.quantity.average(phrases, amount, SUMMED.test(quantity.code) ? per : '')
   const average = sentences.average(amount, per)
+  if (answer.unit === 'money') return sentences.money.total(phrases, average)
   return query.subject === 'countries' ? sentences.distinct(phrases, average, 'country') : sentences.total(phrases, average, answer.unit ?? 'count')
 }
 
@@ -98,8 +101,8 @@ function describeRanking(answer: Answer): string {
   const [top, second] = listGroups(answer)
   if (!top) return w.answers.reasons['no-match']
   const name = query.by === 'title' ? conditions.quote(top.name) : nameGroup(query, top)
-  const [amount, days] = [formatAmount(answer, top.value), describeDays(query)]
-  const isTied = !!answer.ties || top.value === second?.value
+  const [amount, days] = [formatRow(answer, top), describeDays(query)]
+  const isTied = !!answer.ties || (top.value === second?.value && top.currency === second.currency)
   if (query.operation === 'rank' && top.code && phrases.topic === 'visits' && unit !== 'count' && second && !isTied) {
     return sentences.countries(addDays(phrases), embolden(countNoun(answer.total_rows ?? listGroups(answer).length, 'country')), conditions.place(name, 'area', top.code), amount)
   }
@@ -123,10 +126,11 @@ function describeComparison(answer: Answer): string {
   const sides = listSides(answer.interpretation)
   const names = nameSides(sides)
   const all = sides.map(buildPhrases)
-  const rows = listGroups(answer).map(({ value }, i) => {
+  const rows = listGroups(answer).slice(0, sides.length).map((row, i) => {
+    const { value } = row
     const side = sides[i] ?? answer.interpretation
     const isPlainCount = answer.unit === 'count' && names[i]?.hasNoun && !side.by && side.operation !== 'average'
-    return { value, name: names[i]?.phrase ?? '', amount: isPlainCount ? count(value) : formatAmount({ ...answer, interpretation: side }, value) }
+    return { value, name: names[i]?.phrase ?? '', amount: isPlainCount ? count(value) : formatRow({ ...answer, interpretation: side }, row) }
   })
   const [first] = all
   if (!first || !rows[0]) return w.answers.reasons['no-match']
@@ -182,7 +186,7 @@ function nameWinner({ interpretation: query, date, name = '' }: Answer): string 
 
 /** What the sentence about a single record leaves out: its amount, or that this is a mean. */
 function describeValue(answer: Answer): string {
-  const { interpretation: query, date, value } = answer
+  const { interpretation: query, date, value = answer.amounts && 0 } = answer
   const quantity = findQuantity(query, query.measure)
   if (!date || value === undefined) return ''
   if (!quantity) return ['first', 'last', 'next'].includes(query.operation) ? formatAmount(answer, value) : ''
@@ -204,11 +208,21 @@ function describeTies(query: HistoryQuery, ties: number): string {
   return w.answers.ties(ties, w.answers.nouns[noun][ties === 1 ? 0 : 1])
 }
 
+/** Says which records an answer about money has used, and what it had to leave out. */
+function describeMoney({ sources, unit, currency, payments_without_place: withoutPlace }: Answer): string[] {
+  const { money } = w.answers
+  if (!sources) return []
+  return [
+    money.basedOn(new Intl.ListFormat(locale.tag).format(sources.map((source) => money.sources[source]))), unit === 'money' && !currency && money.byCurrency,
+    withoutPlace && money.withoutPlace(withoutPlace),
+  ].flatMap((note) => note || [])
+}
+
 /** What else there is to know about an answer: its ties, the days from photos, and missing data. */
 export function describeNotes(answer: Answer): string {
   const { ties, from_photos: photoDays, days_without_data: days, records_without_value: records, data_from: from, data_to: to } = answer
   return [
-    ties && describeTies(answer.interpretation, ties), photoDays && !isFromPhotos(answer) && w.answers.photoDays(photoDays),
+    ...describeMoney(answer), ties && describeTies(answer.interpretation, ties), photoDays && !isFromPhotos(answer) && w.answers.photoDays(photoDays),
     from && w.answers.dataFrom(formatDay(from)), to && w.answers.dataTo(formatDay(to)), days && w.answers.daysWithoutData(days), records && w.answers.recordsWithoutValue(records),
   ].filter(Boolean).join(' ')
 }

@@ -4,10 +4,16 @@ type Query = Schemas['HistoryQuery']
 export type ValueOf<Field extends keyof Query> = NonNullable<Query[Field]>
 
 /** The kind of record that a sentence is about: a subject, or its mode, sport, channel or kind. */
-export type Topic = Exclude<Query['subject'], 'days' | 'countries'> | ValueOf<'mode' | 'sport' | 'channel'> | 'film' | 'episode' | 'floors'
+export type Topic = Exclude<Query['subject'], 'days' | 'countries'> | ValueOf<'mode' | 'sport' | 'channel'> | 'film' | 'episode' | 'floors' | PurchaseTopic
+
+/** A kind of purchase. Its prefix keeps a booked train apart from a journey by train. */
+export type PurchaseTopic = `purchase_${'hotel' | 'flight' | 'train' | 'bus' | 'car' | 'event' | 'restaurant' | 'order' | 'booking'}`
+
+/** Whether the records of a topic have prices, so that the largest is not the longest. */
+export const hasPrices = (topic: Topic): boolean => topic === 'spending' || topic.startsWith('purchase')
 
 /** What is counted, other than records. */
-export type Group = ValueOf<'by'> | 'night' | 'series' | 'website' | 'term'
+export type Group = ValueOf<'by'> | 'night' | 'series' | 'website' | 'term' | 'payee'
 
 export type PlaceKind = 'abroad' | 'area' | 'venue'
 export type PeriodKind = 'day' | 'month' | 'year' | 'range' | 'since' | 'until'

@@ -34,6 +34,7 @@ export const conditions: typeof english = {
   service: (name, subject) => `${SERVICE_PREPOSITIONS[subject] ?? 'auf'} ${name}`,
   music: (artist, track) => `von ${[track && `„${track}“`, artist].filter(Boolean).join(' von ')}`,
   title: (words, subject) => `${TITLE_PREPOSITIONS[subject] ?? 'zum Stichwort'} „${words}“`,
+  currency: (code) => `in ${code}`,
   atKind: (name) => `an einem Ort der Kategorie „${name}“`,
   ofKind: (name) => `der Kategorie „${name}“`,
 

@@ -17,13 +17,17 @@ export const TOPICS: Record<Topic, [one: string, many: string, ending: 'er' | 'e
   searches: ['Suche', 'Suchen', 'e', 'durchgeführt'], pages: ['Webseite', 'Webseiten', 'e', 'besucht'], notes: ['Notiz', 'Notizen', 'e', 'geschrieben'],
   health: ['Messwert', 'Messwerte', 'er', 'aufgezeichnet'], homes: ['Wohnsitz', 'Wohnsitze', 'er', 'gehabt'], encounters: ['Begegnung', 'Begegnungen', 'e', 'gehabt'],
   birthdays: ['Geburtstag', 'Geburtstage', 'er', 'gehabt'], film: ['Film', 'Filme', 'er', 'gesehen'], episode: ['Folge', 'Folgen', 'e', 'gesehen'], floors: ['Etage', 'Etagen', 'e', 'erklommen'],
+  spending: ['Zahlung', 'Zahlungen', 'e', 'getätigt'], purchases: ['Kauf', 'Käufe', 'er', 'getätigt'], purchase_order: ['Bestellung', 'Bestellungen', 'e', 'aufgegeben'], purchase_booking: ['Buchung', 'Buchungen', 'e', 'gehabt'],
+  purchase_hotel: ['Hotelbuchung', 'Hotelbuchungen', 'e', 'gehabt'], purchase_flight: ['Flug', 'Flüge', 'er', 'gebucht'], purchase_train: ['Zugfahrt', 'Zugfahrten', 'e', 'gebucht'],
+  purchase_bus: ['Busfahrt', 'Busfahrten', 'e', 'gebucht'], purchase_car: ['Mietwagenbuchung', 'Mietwagenbuchungen', 'e', 'gehabt'], purchase_event: ['Veranstaltung', 'Veranstaltungen', 'e', 'gebucht'],
+  purchase_restaurant: ['Tischreservierung', 'Tischreservierungen', 'e', 'gehabt'],
 }
 
 export const nouns: typeof english.nouns = {
   ...TOPICS, day: ['Tag', 'Tage'], night: ['Nacht', 'Nächte'], week: ['Woche', 'Wochen'], month: ['Monat', 'Monate'], year: ['Jahr', 'Jahre'], weekday: ['Wochentag', 'Wochentage'],
   place: ['Ort', 'Orte'], town: ['Stadt', 'Städte'], country: ['Land', 'Länder'], person: ['Person', 'Personen'],
   artist: ['Künstler', 'Künstler'], track: ['Titel', 'Titel'], mode: ['Verkehrsmittel', 'Verkehrsmittel'], sport: ['Sportart', 'Sportarten'],
-  hour: ['Stunde', 'Stunden'], title: ['Titel', 'Titel'], series: ['Serie', 'Serien'], website: ['Website', 'Websites'], term: ['Suchbegriff', 'Suchbegriffe'],
+  hour: ['Stunde', 'Stunden'], title: ['Titel', 'Titel'], series: ['Serie', 'Serien'], website: ['Website', 'Websites'], term: ['Suchbegriff', 'Suchbegriffe'], payee: ['Empfänger', 'Empfänger'],
 }
 
 export const quantities: typeof english.quantities = {
@@ -40,4 +44,4 @@ export const FEMININE_QUANTITIES = [
 
 /** Declines the plurals above whose dative differs. */
 export const toDative = (text: string): string =>
-  text.replace(/(Tage|Nächte|Monate|Jahre|Besuche|[Ww]ege|Läufe|Flüge|Anrufe|Schritte|Orte|Städte|Länder|Termine|Beiträge|Filme|Messwerte|Wohnsitze|Geburtstage|Schläge)\b/, '$1n')
+  text.replace(/(Tage|Nächte|Monate|Jahre|Besuche|[Ww]ege|Läufe|Käufe|Flüge|Anrufe|Schritte|Orte|Städte|Länder|Termine|Beiträge|Filme|Messwerte|Wohnsitze|Geburtstage|Schläge)\b/, '$1n')

@@ -1,8 +1,9 @@
-import type { AnchorPhrases } from './answer-phrases'
+import { type AnchorPhrases, hasPrices } from './answer-phrases'
 import { toDative, TOPICS } from './de-answer-nouns'
 import type { relations as english } from './en-answer-relations'
 
 const RECORD_RANKS = { first: 'ersten', last: 'letzten', next: 'nächsten', largest: 'längsten', smallest: 'kürzesten' }
+const PRICE_RANKS = { ...RECORD_RANKS, largest: 'größten', smallest: 'kleinsten' }
 const DAY_RANKS = { ...RECORD_RANKS, largest: 'stärksten', smallest: 'schwächsten' }
 const ORDERS = { before: 'vor', after: 'nach', since: 'seit' }
 
@@ -14,7 +15,7 @@ function nameAnchor({ topic, rank, isSingle, isDay, details }: AnchorPhrases): s
     return `${isSingle ? `deinem ${rank ? DAY_RANKS[rank] : ''} Tag` : 'Tagen'} ${records} ${details}`
   }
   if (topic === 'homes') return rank === 'first' || rank === 'last' ? `deinem ${RECORD_RANKS[rank]} Umzug ${details}` : `deinem Wohnsitz ${details}`
-  return `${isSingle ? `${ending === 'e' ? 'deiner' : 'deinem'} ${rank ? RECORD_RANKS[rank] : ''} ${one}` : toDative(many)} ${details}`
+  return `${isSingle ? `${ending === 'e' ? 'deiner' : 'deinem'} ${rank ? (hasPrices(topic) ? PRICE_RANKS : RECORD_RANKS)[rank] : ''} ${one}` : toDative(many)} ${details}`
 }
 
 /** The feminine dative is also the genitive. The others take "von". */

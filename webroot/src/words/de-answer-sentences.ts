@@ -31,7 +31,7 @@ const beginQuantity = (p: Phrases, verb: string): string =>
 function beginComparison(p: Phrases): string {
   const { operation, measure } = p.query
   if (p.quantity) return `${beginSentence(p, 'war', nameQuantity(p))} ${operation === 'average' ? 'im Durchschnitt' : ''}`
-  return beginSentence(p, 'war', operation === 'average' ? 'der Durchschnitt' : measure === 'distance' ? 'die Strecke' : measure === 'duration' ? 'die Gesamtdauer' : 'die Anzahl')
+  return beginSentence(p, 'war', operation === 'average' ? 'der Durchschnitt' : measure === 'amount' ? 'der Betrag' : measure === 'distance' ? 'die Strecke' : measure === 'duration' ? 'die Gesamtdauer' : 'die Anzahl')
 }
 
 function chooseVerb({ topic, query }: Phrases): string {
@@ -119,6 +119,16 @@ export const sentences: typeof english = {
     total: (p, amount) => `${beginQuantity(p, 'betrug')} ${amount}.`,
     average: (p, amount, per) => `${beginQuantity(p, 'betrug')} im Durchschnitt ${amount} ${per && `pro ${per}`}.`,
     days: (p, amount, range) => `${beginQuantity(p, range ? 'betrug' : 'wurde')} an ${toDative(amount)} ${range || 'erfasst'}.`,
+  },
+
+  money: {
+    total: (p, amount) => (p.topic === 'spending'
+      ? `${beginSentence(p, 'hast')} ${p.object && `für Zahlungen ${p.object}`} ${p.where} ${amount} ausgegeben.`
+      : `${beginSentence(p, 'kosteten', `deine ${TOPICS[p.topic][1]}`)} ${p.object} ${p.where} ${amount}.`),
+    extreme(p, amount, day) {
+      const [most, least] = p.topic === 'spending' ? ['größt', 'kleinst'] : ['teuerst', 'günstigst']
+      return `${nameRecord(p, p.query.operation === 'largest' ? most : least)} belief sich auf ${amount}, am ${day}.`
+    },
   },
 
   comparison: {

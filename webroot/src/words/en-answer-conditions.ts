@@ -22,6 +22,7 @@ export const conditions = {
   service: (name: string, subject: string) => `${SERVICE_PREPOSITIONS[subject] ?? 'on'} ${name}`,
   music: (artist?: string, track?: string) => `of ${[track && `“${track}”`, artist].filter(Boolean).join(' by ')}`,
   title: (words: string, subject: string) => `${TITLE_PREPOSITIONS[subject] ?? 'matching'} “${words}”`,
+  currency: (code: string) => `in ${code}`,
   atKind: (name: string) => `at ${/^(?!uni)[aeiou]/i.test(name) ? 'an' : 'a'} ${lowerInitial(name)}`,
   ofKind: (name: string) => `of the type “${lowerInitial(name)}”`,
 

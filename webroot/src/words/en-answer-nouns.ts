@@ -18,13 +18,17 @@ export const TOPICS: Record<Topic, [...Noun, countVerb: string, distanceVerb?: s
   pages: ['web page', 'web pages', 'visited'], notes: ['note', 'notes', 'wrote'], health: ['reading', 'readings', 'recorded'], homes: ['home', 'homes', 'had'],
   encounters: ['encounter', 'encounters', 'had'], birthdays: ['birthday', 'birthdays', 'had'],
   film: ['film', 'films', 'watched'], episode: ['episode', 'episodes', 'watched'], floors: ['floor', 'floors', 'climbed'],
+  spending: ['payment', 'payments', 'made'], purchases: ['purchase', 'purchases', 'made'], purchase_order: ['order', 'orders', 'placed'], purchase_booking: ['booking', 'bookings', 'had'],
+  purchase_hotel: ['hotel booking', 'hotel bookings', 'had'], purchase_flight: ['booked flight', 'booked flights', 'had'], purchase_train: ['train booking', 'train bookings', 'had'],
+  purchase_bus: ['bus booking', 'bus bookings', 'had'], purchase_car: ['car rental', 'car rentals', 'had'], purchase_event: ['booked event', 'booked events', 'had'],
+  purchase_restaurant: ['restaurant booking', 'restaurant bookings', 'had'],
 }
 
 const GROUPS: Record<Group, Noun> = {
   day: ['day', 'days'], night: ['night', 'nights'], week: ['week', 'weeks'], month: ['month', 'months'], year: ['year', 'years'], weekday: ['weekday', 'weekdays'],
   place: ['place', 'places'], town: ['town', 'towns'], country: ['country', 'countries'], person: ['person', 'people'],
   artist: ['artist', 'artists'], track: ['track', 'tracks'], mode: ['travel mode', 'travel modes'], sport: ['sport', 'sports'],
-  hour: ['hour', 'hours'], title: ['title', 'titles'], series: ['series', 'series'], website: ['website', 'websites'], term: ['search term', 'search terms'],
+  hour: ['hour', 'hours'], title: ['title', 'titles'], series: ['series', 'series'], website: ['website', 'websites'], term: ['search term', 'search terms'], payee: ['payee', 'payees'],
 }
 
 export const nouns: Record<Topic | Group, [...Noun, ...unknown[]]> = { ...TOPICS, ...GROUPS }

@@ -1,7 +1,8 @@
-import type { AnchorPhrases, Order } from './answer-phrases'
+import { type AnchorPhrases, hasPrices, type Order } from './answer-phrases'
 import { TOPICS } from './en-answer-nouns'
 
 const RECORD_RANKS = { first: 'first', last: 'last', next: 'next', largest: 'longest', smallest: 'shortest' }
+const PRICE_RANKS = { ...RECORD_RANKS, largest: 'largest', smallest: 'smallest' }
 const DAY_RANKS = { ...RECORD_RANKS, largest: 'top', smallest: 'lowest' }
 
 function nameAnchor({ topic, rank, isSingle, isDay, details }: AnchorPhrases): string {
@@ -11,7 +12,7 @@ function nameAnchor({ topic, rank, isSingle, isDay, details }: AnchorPhrases): s
     return `${isSingle ? `your ${rank ? DAY_RANKS[rank] : ''} day` : 'days'} ${records} ${details}`
   }
   if (topic === 'homes') return rank === 'first' || rank === 'last' ? `your ${rank} move ${details}` : `your time living ${details}`
-  return `${isSingle ? `your ${rank ? RECORD_RANKS[rank] : ''} ${one}` : many} ${details}`
+  return `${isSingle ? `your ${rank ? (hasPrices(topic) ? PRICE_RANKS : RECORD_RANKS)[rank] : ''} ${one}` : many} ${details}`
 }
 
 /** How the records of a question lie relative to its anchors. */

@@ -18,6 +18,7 @@ function nameQuantity(p: Phrases, adjective = ''): string {
 function nameResult({ query, quantity }: Phrases): string {
   if (query.operation === 'average') return `your average ${quantity ? lowerInitial(quantity.name) : ''}`
   if (quantity) return `your ${lowerInitial(quantity.name)}`
+  if (query.measure === 'amount') return 'the amount'
   return query.measure === 'distance' ? 'the distance' : query.measure === 'duration' ? 'the total time' : 'the number'
 }
 
@@ -99,6 +100,14 @@ export const sentences = {
     total: (p: Phrases, amount: string) => `${nameQuantity(p)} was ${amount}.`,
     average: (p: Phrases, amount: string, per: string) => `${nameQuantity(p, 'average')} was ${amount} ${per && `per ${per}`}.`,
     days: (p: Phrases, amount: string, range: string) => `${nameQuantity(p)} was ${range || 'recorded'} on ${amount}.`,
+  },
+
+  money: {
+    total: (p: Phrases, amount: string) => (p.topic === 'spending' ? `You spent ${amount} ${p.object && 'on payments'} ${describeConditions(p)}.` : `Your ${TOPICS[p.topic][1]} ${describeConditions(p)} came to ${amount}.`),
+    extreme(p: Phrases, amount: string, day: string): string {
+      const [most, least] = p.topic === 'spending' ? ['largest', 'smallest'] : ['most expensive', 'cheapest']
+      return `Your ${p.query.operation === 'largest' ? most : least} ${TOPICS[p.topic][0]} ${describeConditions(p)} came to ${amount}, on ${day}.`
+    },
   },
 
   comparison: {

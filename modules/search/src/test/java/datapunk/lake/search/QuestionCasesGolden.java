@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TimeLimit(seconds = 300)
 class QuestionCasesGolden {
     /** The constructs of the second set that have no exact answer. A text is quoted instead. */
-    private static final Set<String> UNSUPPORTED = Set.of("amount", "text");
+    private static final Set<String> UNSUPPORTED = Set.of("text");
 
     @Test
     void answersEveryQuestionAndNoControl(@TempDir Path data, @TempDir Path exports) throws Exception {

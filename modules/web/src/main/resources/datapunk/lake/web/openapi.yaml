@@ -1493,8 +1493,8 @@ paths:
         an unknown name with `name-unknown`, and data that the key may not read with `api-key-forbidden`.
       parameters:
         - {name: operation, in: query, required: true, description: '`at` gives the stays of up to seven days, `list` the records themselves, and `next` the coming appointment or birthday. `compare` needs `sides`.', schema: {type: string, enum: [at, first, last, count, total, average, largest, rank, list, smallest, compare, next]}}
-        - {name: subject, in: query, required: true, description: 'What the question is about. `watches` are films, episodes and videos, `events` are appointments, and `encounters` are past appointments and photos with other people.', schema: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos, watches, events, posts, searches, pages, notes, health, homes, encounters, birthdays]}}
-        - {name: measure, in: query, description: 'What is added up or compared. Each subject has a default. `value` is that of a health series; `heart_rate`, `energy` and `elevation` are for `workouts`.', schema: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}}
+        - {name: subject, in: query, required: true, description: 'What the question is about. `watches` are films, episodes and videos, `events` are appointments, and `encounters` are past appointments and photos with other people. `spending` adds up payments, and `purchases` are bookings and orders with their prices.', schema: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos, watches, events, posts, searches, pages, notes, health, homes, encounters, birthdays, spending, purchases]}}
+        - {name: measure, in: query, description: 'What is added up or compared. Each subject has a default. `value` is that of a health series; `heart_rate`, `energy` and `elevation` are for `workouts`, and `amount` is money.', schema: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation, amount]}}
         - {name: by, in: query, description: 'The rows of a rank, the different things to count, or the unit of an average.', schema: {type: string, enum: [day, week, month, year, weekday, place, town, country, person, artist, track, mode, sport, hour, title]}}
         - {name: from, in: query, description: 'The first local day.', schema: {type: string, format: date}}
         - {name: to, in: query, description: 'The last local day, which is included.', schema: {type: string, format: date}}
@@ -1511,13 +1511,14 @@ paths:
         - {name: artist, in: query, description: 'For `plays`.', schema: {type: string}}
         - {name: track, in: query, description: 'For `plays`.', schema: {type: string}}
         - {name: weekdays, in: query, description: 'Comma-separated days, such as `saturday,sunday`.', schema: {type: string}}
-        - {name: kind, in: query, description: 'For `health`, a series of `/api/vitals`. For `sleep`, one of `deep_sleep`, `rem_sleep`, `light_sleep` and `awake`. For `watches`, `film` or `episode`. For `visits` and `days`, a kind of place such as `museum`.', schema: {type: string}}
-        - {name: title, in: query, description: 'Words of a title or series, for `watches`, `events`, `searches`, `pages`, `notes`, `trips` and `workouts`.', schema: {type: string}}
+        - {name: kind, in: query, description: 'For `health`, a series of `/api/vitals`. For `sleep`, one of `deep_sleep`, `rem_sleep`, `light_sleep` and `awake`. For `watches`, `film` or `episode`. For `visits` and `days`, a kind of place such as `museum`. For `purchases`, `hotel`, `flight`, `train`, `bus`, `car`, `event`, `restaurant`, `order`, or `booking` for all but orders.', schema: {type: string}}
+        - {name: title, in: query, description: 'Words of a title or series, for `watches`, `events`, `searches`, `pages`, `notes`, `trips`, `workouts` and `purchases`. For `spending`, words of the counterparty, or else of the purpose.', schema: {type: string}}
+        - {name: currency, in: query, description: 'For `spending` and `purchases`, only the records in this currency, such as `EUR`.', schema: {type: string}}
         - {name: shows, in: query, description: 'What photos seem to show, for a plain count of `photos`. It needs the photo model.', schema: {type: string}}
         - {name: hours, in: query, description: 'Local times such as `15:00-18:00`, without the end. They may cross midnight, or end at `24:00`.', schema: {type: string}}
         - {name: min, in: query, description: 'The smallest amount that counts, in the base unit of `bounded`.', schema: {type: number}}
         - {name: max, in: query, description: 'The largest amount that counts, in the base unit of `bounded`.', schema: {type: number}}
-        - {name: bounded, in: query, description: 'The measure that `min` and `max` apply to. `count` limits the number of records per day. With `operation=count`, `measure=days` and `by=day`, the total of each day is limited.', schema: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}}
+        - {name: bounded, in: query, description: 'The measure that `min` and `max` apply to. `count` limits the number of records per day. With `operation=count`, `measure=days` and `by=day`, the total of each day is limited.', schema: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation, amount]}}
         - {name: without, in: query, description: 'Whether to count the days that have no matching record.', schema: {type: boolean, default: false}}
         - {name: related, in: query, description: 'A JSON object with the parameters of a second question, such as `{"subject":"workouts","sport":"run"}`. Its records are the anchors: one for `first`, `last`, `next`, `largest` and `smallest`, and all for the default `list`.', schema: {type: string}}
         - {name: relation, in: query, description: 'How the records of the question lie relative to an anchor. `since` begins with its first day. It is required with `related`.', schema: {type: string, enum: [during, same-day, before, after, since]}}
@@ -9915,8 +9916,8 @@ components:
       required: [operation, subject]
       properties:
         operation: {type: string, enum: [at, first, last, count, total, average, largest, rank, list, smallest, compare, next]}
-        subject: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos, watches, events, posts, searches, pages, notes, health, homes, encounters, birthdays]}
-        measure: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}
+        subject: {type: string, enum: [visits, days, countries, trips, moves, contact, workouts, steps, sleep, plays, photos, watches, events, posts, searches, pages, notes, health, homes, encounters, birthdays, spending, purchases]}
+        measure: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation, amount]}
         by: {type: string, enum: [day, week, month, year, weekday, place, town, country, person, artist, track, mode, sport, hour, title]}
         from: {type: string, format: date}
         to: {type: string, format: date}
@@ -9936,10 +9937,11 @@ components:
         kind: {type: string}
         title: {type: string}
         shows: {type: string}
+        currency: {type: string}
         hours: {type: string}
         min: {type: number}
         max: {type: number}
-        bounded: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation]}
+        bounded: {type: string, enum: [count, distance, duration, days, nights, value, heart_rate, energy, elevation, amount]}
         without: {type: boolean}
         related:
           type: object
@@ -10084,8 +10086,8 @@ components:
       required: [interpretation, evidence, days_without_data, records_without_value]
       properties:
         interpretation: {$ref: '#/components/schemas/HistoryQuery'}
-        value: {type: number, description: 'For `count`, `total`, `average`, `largest` and `smallest`; for `first`, `last` and `next` only with a measure.'}
-        unit: {type: string, enum: [count, m, s, day, night, kg, bpm, ms, kcal, '%', °C, mmHg, mmol/L, W, m/s, 1/min], description: The unit of the value and of the values of the rows.}
+        value: {type: number, description: 'For `count`, `total`, `average`, `largest` and `smallest`; for `first`, `last` and `next` only with a measure. Money has it only for `purchases` in one currency.'}
+        unit: {type: string, enum: [count, m, s, day, night, kg, bpm, ms, kcal, '%', °C, mmHg, mmol/L, W, m/s, 1/min, money], description: The unit of the value and of the values of the rows.}
         date: {type: string, format: date, description: 'The local day, for `at`, `first`, `last`, `next`, `largest` and `smallest`. A smallest group other than a day has none.'}
         name: {type: string, description: 'The place, person or title of that record, or the name of the smallest group.'}
         ties: {type: integer, description: The number of other records or groups with the winning value. Absent if there are none.}
@@ -10105,6 +10107,18 @@ components:
         data_from: {type: string, format: date, description: 'The first day with data, if the period begins earlier.'}
         data_to: {type: string, format: date, description: 'The last day with data, if the period and today are both later.'}
         from_photos: {type: integer, description: The days that count although only photos tell where you were. Absent if there are none.}
+        amounts:
+          type: array
+          description: The result in each currency, if it is money. Currencies are never converted, and with several, each also has its own rows.
+          items:
+            type: object
+            required: [currency, amount]
+            properties:
+              currency: {type: string}
+              amount: {type: string, description: An exact decimal without a sign.}
+        currency: {type: string, description: 'That of all amounts, unless there are several.'}
+        sources: {type: array, items: {type: string, enum: [payments, bookings, orders, texts]}, description: 'For `spending` and `purchases`, the kinds of records that were used. `texts` are the totals in emails and documents.'}
+        payments_without_place: {type: integer, description: 'For `spending` at a place or on a trip, the payments of that time that have no place and were left out.'}
     AnswerAnchor:
       type: object
       description: The records that the related query has found.
@@ -10123,7 +10137,9 @@ components:
         code: {type: string, description: The ISO code of a country.}
         id: {type: string, description: The ID of a place or person.}
         detail: {type: string, description: 'The artist of a track, the town of a place or the country of a town.'}
-        value: {anyOf: [{type: integer, format: int64}, {type: number}], description: 'Only averages, energy and health values have decimals.'}
+        value: {anyOf: [{type: integer, format: int64}, {type: number}], description: 'Only averages, energy, money and health values have decimals.'}
+        amount: {type: string, description: 'The value as an exact decimal, if it is money.'}
+        currency: {type: string}
         date: {type: string, format: date, description: The last day that counts towards it.}
         from_photos: {type: boolean, description: Whether any of its days is known only from photos.}
     AnswerRecordRow:
@@ -10140,7 +10156,9 @@ components:
         zone: {type: string, description: The time zone at its start.}
         date: {type: string, format: date, description: The local day of its start.}
         distance_m: {type: integer, format: int64}
-        value: {anyOf: [{type: integer, format: int64}, {type: number}], description: Its amount in the measure that the list is sorted by. Only heart rate and energy have decimals.}
+        value: {anyOf: [{type: integer, format: int64}, {type: number}], description: 'Its amount in the measure that the list is sorted by. Only heart rate, energy and money have decimals.'}
+        amount: {type: string, description: 'What was paid for it, as an exact decimal.'}
+        currency: {type: string}
         from_photos: {type: boolean, description: 'Whether any of its days is known only from photos, so that its times give no duration.'}
     AnswerEvidence:
       type: object

@@ -37,6 +37,7 @@ final class SubjectCheck {
             case NOTES -> List.of(KindGroup.DOCUMENTS);
             case ENCOUNTERS -> List.of(KindGroup.APPOINTMENTS, KindGroup.PHOTOS);
             case BIRTHDAYS -> List.of(KindGroup.CONTACTS);
+            case SPENDING, PURCHASES -> List.of(KindGroup.MONEY);
         };
     }
 
@@ -44,6 +45,7 @@ final class SubjectCheck {
         String parameters = switch (subject) {
             case COUNTRIES -> "operation=rank";
             case HEALTH -> "operation=last&kind=weight";
+            case PURCHASES -> "operation=last&kind=order";
             default -> "operation=last";
         };
         return Request.of(

@@ -1,10 +1,13 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.PaymentAmount;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Formats the amounts of an answer and of its question, each with its unit or with the thing that it counts. */
 final class AnswerAmounts {
@@ -17,7 +20,8 @@ final class AnswerAmounts {
             "watches", "viewing",
             "events", "appointment",
             "searches", "search",
-            "pages", "web page");
+            "pages", "web page",
+            "spending", "payment");
 
     private static final Map<String, String> PLURALS =
             Map.of("country", "countries", "person", "people", "search", "searches");
@@ -49,6 +53,17 @@ final class AnswerAmounts {
         return formatAmount(value, unit, isHeight);
     }
 
+    /** Formats the exact amounts of an answer, or the one of a row. It is empty unless they are money. */
+    static String formatMoney(JsonObject holder) {
+        return holder
+                .getJsonArray("amounts", holder.containsKey("amount") ? JsonArray.of(holder) : JsonArray.of())
+                .stream()
+                .map(one -> PaymentAmount.read(((JsonObject) one)::getValue)
+                        .orElseThrow()
+                        .format())
+                .collect(Collectors.joining(" and "));
+    }
+
     /** Formats {@code min} or {@code max}. The parser excludes a number by a hundredth, so 10000.01 is "over 10 km". */
     String formatLimit(String name) {
         boolean isMin = name.equals("min");
@@ -58,7 +73,7 @@ final class AnswerAmounts {
         String bounded = question.getString("bounded", "value");
         String text = switch (bounded) {
             case "count" -> formatCount(amount, nameRecord()) + " a day";
-            case "value" -> formatNumber(amount, 2);
+            case "value", "amount" -> formatNumber(amount, 2);
             case "distance" ->
                 amount < 1_000 ? formatNumber(amount, 2) + " m" : formatNumber(amount / 1_000, 3) + " km";
             default -> formatAmount(amount, UNITS.getOrDefault(bounded, ""), true);

@@ -109,6 +109,7 @@ final class AnswerText {
         if (!days.isEmpty()) {
             lines.addAll(TextFormat.wrap("The days behind it include " + days + ".", "", 80));
         }
+        lines.addAll(formatSources());
         if (answer.containsKey("from_photos")) {
             lines.add("It includes " + TextFormat.number(answer.getLong("from_photos"), "day")
                     + " known only from photos.");
@@ -124,6 +125,27 @@ final class AnswerText {
                 .ifPresent(day -> lines.add("The data begins on " + day + "."));
         Optional.ofNullable(answer.getString("data_to")).ifPresent(day -> lines.add("The data ends on " + day + "."));
         return lines;
+    }
+
+    private List<String> formatSources() {
+        List<String> lines = new ArrayList<>();
+        if (answer.containsKey("sources")) {
+            lines.add("It is based on "
+                    + formatField(answer.getValue("sources")).replace("texts", "the totals in emails and documents")
+                    + ".");
+        }
+        if (hasSeveralCurrencies()) {
+            lines.add("Currencies are not converted, so each has its own result.");
+        }
+        if (answer.getLong("payments_without_place", 0L) > 0) {
+            lines.add("It leaves out " + TextFormat.number(answer.getLong("payments_without_place"), "payment")
+                    + " without a place.");
+        }
+        return lines;
+    }
+
+    private boolean hasSeveralCurrencies() {
+        return answer.getString("unit", "").equals("money") && !answer.containsKey("currency");
     }
 
     private static String formatAnchor(JsonObject anchor) {
@@ -144,6 +166,9 @@ final class AnswerText {
         List<JsonObject> rows = list("rows").toList();
         if (question.containsKey("shows")) {
             return formatPhotoCount();
+        }
+        if (hasSeveralCurrencies() && operation.matches("largest|smallest|rank|compare")) {
+            return "These are the results for each currency.";
         }
         return switch (operation) {
             case "first", "last", "next" ->
@@ -182,6 +207,8 @@ final class AnswerText {
             case "homes" -> "move";
             case "health" -> "reading";
             case "birthdays" -> "birthday";
+            case "spending" -> "payment";
+            case "purchases" -> "one";
             default -> "time";
         };
         return "The " + operation + " " + noun + (operation.equals("next") ? " is" : " was");
@@ -257,7 +284,8 @@ final class AnswerText {
         List<JsonObject> sides = listSides();
         return IntStream.range(0, rows.size())
                 .mapToObj(i -> formatRow(
-                        rows.get(i), i < sides.size() ? question.copy().mergeIn(sides.get(i)) : question))
+                        rows.get(i),
+                        sides.isEmpty() ? question : question.copy().mergeIn(sides.get(i % sides.size()))))
                 .toList();
     }
 
@@ -269,6 +297,9 @@ final class AnswerText {
         if (row.containsKey("from_photos")) {
             return List.of(
                     row.getString("date"), name, SearchPrinter.join(", ", formatValue(row), "according to photos"));
+        }
+        if (answer.containsKey("sources")) {
+            return List.of(row.getString("date"), name, formatValue(row));
         }
         if (question.getString("subject").equals("homes")) {
             LocalDate last =
@@ -302,10 +333,11 @@ final class AnswerText {
     }
 
     private String formatValue(JsonObject holder, JsonObject ofQuestion) {
-        return holder.containsKey("value")
+        String money = AnswerAmounts.formatMoney(holder);
+        return money.isEmpty() && holder.containsKey("value")
                 ? new AnswerAmounts(ofQuestion)
                         .formatValue(holder.getDouble("value"), answer.getString("unit", "count"))
-                : "";
+                : money;
     }
 
     private static String bracket(String text) {

@@ -30,6 +30,11 @@ class AnswerTextTest {
             'operation':'total','subject':'steps' | 'anchor':{'name':'Run','date':'2019-04-01','last_date':'2019-04-01','count':2} | It refers to 2 records (Run), 2019-04-01.
             'operation':'count','subject':'days' | 'value':3,'unit':'day','from_photos':2 | It includes 2 days known only from photos.
             'operation':'list','subject':'homes' | 'rows':[{'name':'Leipzig','date':'2010-01-01','start':'2009-12-31T23:00:00Z','end':'2013-12-31T23:00:00Z','zone':'Europe/Berlin'}] | 2010-01-01 to 2013-12-31
+            'operation':'total','subject':'spending' | 'unit':'money','amounts':[{'currency':'EUR','amount':'0.30'},{'currency':'JPY','amount':'500'}] | The total is 0.30 EUR and 500 JPY.
+            'operation':'total','subject':'spending' | 'sources':['payments'],'payments_without_place':2 | It leaves out 2 payments without a place.
+            'operation':'total','subject':'purchases' | 'sources':['bookings','texts'] | It is based on bookings, the totals in emails and documents.
+            'operation':'rank','subject':'spending' | 'unit':'money','currency':'EUR','rows':[{'name':'2019','value':2.5,'amount':'2.50','currency':'EUR'}] | 2019 comes first, with 2.50 EUR.
+            'operation':'compare','subject':'spending' | 'unit':'money','rows':[{'name':'2019','value':2.5,'amount':'2.50','currency':'EUR'}] | These are the results for each currency.
             """)
     void describesAnswers(String question, String fields, String expected) {
         String answer =

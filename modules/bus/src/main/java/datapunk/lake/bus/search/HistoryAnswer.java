@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * The answer to a {@link HistoryQuery}.
@@ -30,7 +31,8 @@ public record HistoryAnswer(
         @JsonField(value = "total_rows", omitEmpty = true) OptionalInt totalRows,
         List<Evidence> evidence,
         @JsonField(omitEmpty = true) Optional<Anchor> anchor,
-        @JsonField(inline = true) Gaps gaps) {
+        @JsonField(inline = true) Gaps gaps,
+        @JsonField(inline = true, omitEmpty = true) Optional<MoneyResult> money) {
 
     /**
      * The records that the related query has found.
@@ -49,7 +51,36 @@ public record HistoryAnswer(
 
     /** The same answer to another form of its question, with the anchor that was found for it. */
     public HistoryAnswer with(HistoryQuery question, Optional<Anchor> found) {
-        return new HistoryAnswer(question, value, unit, date, name, ties, rows, totalRows, evidence, found, gaps);
+        return new HistoryAnswer(
+                question, value, unit, date, name, ties, rows, totalRows, evidence, found, gaps, money);
+    }
+
+    /**
+     * What an answer about spending or purchases has in addition.
+     *
+     * @param amounts the result in each currency. An answer about spending has them in place of a value
+     * @param currency that of all amounts in the answer, unless it has several or none
+     * @param sources the kinds of records that were used
+     * @param withoutPlace the payments that a question about a place or trip had to leave out
+     */
+    public record MoneyResult(
+            @JsonField(omitEmpty = true) List<Amount> amounts,
+            @JsonField(omitEmpty = true) String currency,
+            Set<Source> sources,
+
+            @JsonField(value = "payments_without_place", omitEmpty = true)
+            OptionalInt withoutPlace) {}
+
+    /** An exact decimal with a point, in the currency with an ISO 4217 code. */
+    public record Amount(String currency, String amount) {}
+
+    /** A kind of record that states an amount of money. */
+    public enum Source {
+        PAYMENTS,
+        BOOKINGS,
+        ORDERS,
+        /** The labelled totals of emails and documents. */
+        TEXTS
     }
 
     /** Is {@code true} for a count of what photos seem to show, and otherwise absent. */
@@ -71,6 +102,7 @@ public record HistoryAnswer(
      * @param detail the artist of a track, the town of a place or the country of a town
      * @param date the last day that counts towards it
      * @param isFromPhotos whether any of its days is known only from photos
+     * @param money its value as an exact amount, if that is money
      */
     public record GroupRow(
             String name,
@@ -81,11 +113,13 @@ public record HistoryAnswer(
             @JsonField(omitEmpty = true) Optional<LocalDate> date,
 
             @JsonField(value = "from_photos", omitEmpty = true)
-            boolean isFromPhotos)
+            boolean isFromPhotos,
+
+            @JsonField(inline = true, omitEmpty = true) Optional<Amount> money)
             implements Row {
         /** A row that owes nothing to photos. */
         public GroupRow(String name, String code, String id, String detail, Number value, Optional<LocalDate> date) {
-            this(name, code, id, detail, value, date, false);
+            this(name, code, id, detail, value, date, false, Optional.empty());
         }
     }
 
@@ -97,6 +131,7 @@ public record HistoryAnswer(
      * @param date the local day of its start
      * @param value its amount in the measure that the list is sorted by
      * @param isFromPhotos whether any of its days is known only from photos, so that its times give no duration
+     * @param money what was paid for it
      */
     public record RecordRow(
             String name,
@@ -115,7 +150,9 @@ public record HistoryAnswer(
             @JsonField(omitEmpty = true) Optional<Number> value,
 
             @JsonField(value = "from_photos", omitEmpty = true)
-            boolean isFromPhotos)
+            boolean isFromPhotos,
+
+            @JsonField(inline = true, omitEmpty = true) Optional<Amount> money)
             implements Row {
         /** A row that owes nothing to photos. */
         public RecordRow(
@@ -130,7 +167,7 @@ public record HistoryAnswer(
                 LocalDate date,
                 Optional<Long> metres,
                 Optional<Number> value) {
-            this(name, town, id, mode, sport, start, end, zone, date, metres, value, false);
+            this(name, town, id, mode, sport, start, end, zone, date, metres, value, false, Optional.empty());
         }
     }
 

@@ -11,9 +11,10 @@ import java.util.Set;
  * @param place a country, region, town or named place; or a place and its area, separated by a comma
  * @param placeId an ID from {@code /api/places}, or the ISO code of a country
  * @param service such as {@code whatsapp} or {@code netflix}
- * @param kind a health series such as {@code weight}; {@code film} or {@code episode}; or a kind of place
- * @param title words of a title or series
+ * @param kind a health series such as {@code weight}; {@code film} or {@code episode}; or a kind of place or purchase
+ * @param title words of a title, series or counterparty
  * @param shows what photos seem to show
+ * @param currency the ISO 4217 code of payments or prices
  */
 public record HistoryConditions(
         @JsonField(omitEmpty = true) String place,
@@ -30,7 +31,8 @@ public record HistoryConditions(
         @JsonField(omitEmpty = true) Set<DayOfWeek> weekdays,
         @JsonField(omitEmpty = true) String kind,
         @JsonField(omitEmpty = true) String title,
-        @JsonField(omitEmpty = true) String shows) {
+        @JsonField(omitEmpty = true) String shows,
+        @JsonField(omitEmpty = true) String currency) {
 
     public HistoryConditions {
         weekdays = Set.copyOf(weekdays);
@@ -127,6 +129,7 @@ public record HistoryConditions(
                 Set.of(),
                 "",
                 "",
+                "",
                 "");
     }
 
@@ -134,21 +137,21 @@ public record HistoryConditions(
     public HistoryConditions withPlace(String name, String id) {
         return new HistoryConditions(
                 name, id, person, personId, channel, service, direction, mode, sport, artist, track, weekdays, kind,
-                title, shows);
+                title, shows, currency);
     }
 
     /** The same for another person. */
     public HistoryConditions withPerson(String name, String id) {
         return new HistoryConditions(
                 place, placeId, name, id, channel, service, direction, mode, sport, artist, track, weekdays, kind,
-                title, shows);
+                title, shows, currency);
     }
 
     /** The same for photos that show something. */
     public HistoryConditions withContent(String subject) {
         return new HistoryConditions(
                 place, placeId, person, personId, channel, service, direction, mode, sport, artist, track, weekdays,
-                kind, title, subject);
+                kind, title, subject, currency);
     }
 
     /** The same for another artist and track. */
@@ -168,6 +171,7 @@ public record HistoryConditions(
                 weekdays,
                 kind,
                 title,
-                shows);
+                shows,
+                currency);
     }
 }

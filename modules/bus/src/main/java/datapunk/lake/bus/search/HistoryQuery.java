@@ -69,7 +69,7 @@ public record HistoryQuery(
         SMALLEST,
         /** One value for each of two to four sides. */
         COMPARE,
-        /** The first appointment or birthday that is still to come. */
+        /** The first appointment, birthday or booking that is still to come. */
         NEXT
     }
 
@@ -101,7 +101,16 @@ public record HistoryQuery(
         HOMES,
         /** Seeing a person, as past appointments and photos show it. */
         ENCOUNTERS,
-        BIRTHDAYS
+        BIRTHDAYS,
+        /** The payments that left the user's accounts, less refunds and without transfers between them. */
+        SPENDING,
+        /** What was booked or ordered, with its price if a booking, an order or a text states it. */
+        PURCHASES;
+
+        /** Whether its records have amounts of money. */
+        public boolean isMoney() {
+            return this == SPENDING || this == PURCHASES;
+        }
     }
 
     /** A quantity. */
@@ -118,7 +127,9 @@ public record HistoryQuery(
         HEART_RATE("bpm"),
         ENERGY("kcal"),
         /** The ascent of a workout. */
-        ELEVATION("m");
+        ELEVATION("m"),
+        /** Money, which is combined only within one currency. */
+        AMOUNT("money");
 
         private final String unit;
 
@@ -149,7 +160,7 @@ public record HistoryQuery(
         SPORT,
         /** The local hour in which a record starts, from {@code 00} to {@code 23}. */
         HOUR,
-        /** The series, film, website, search or title of an appointment. */
+        /** The series, film, website, search, counterparty, or title of an appointment or purchase. */
         TITLE;
 
         /** Whether it is a length of time. */

@@ -54,6 +54,7 @@ public final class HistoryQueryReader {
             "kind",
             "title",
             "shows",
+            "currency",
             "hours",
             "min",
             "max",
@@ -268,6 +269,10 @@ public final class HistoryQueryReader {
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(day -> parseCode("weekdays", DayOfWeek.class, day.strip()))
                 .collect(Collectors.toSet());
+        String currency = readText("currency");
+        if (!currency.matches("|[A-Z]{3,5}")) {
+            throw refuse("currency", "must be a code in capitals, such as EUR.");
+        }
         return new HistoryConditions(
                 readText("place"),
                 readText("place_id"),
@@ -283,7 +288,8 @@ public final class HistoryQueryReader {
                 weekdays,
                 readText("kind"),
                 readText("title"),
-                readText("shows"));
+                readText("shows"),
+                currency);
     }
 
     private String readText(String name) {

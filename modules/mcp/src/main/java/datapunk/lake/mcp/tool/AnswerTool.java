@@ -40,6 +40,7 @@ public final class AnswerTool {
             run are operation=average subject=steps relation=same-day related={"subject":"workouts","sport":"run"}. Days are local to \
             where the user was. The unit m is metres and s is seconds. Tell the user about days_without_data, \
             records_without_value, ties (others with the winning value) and from_photos (days known only from photos). \
+            Money is in amounts, one for each currency: never add or convert them, and mention sources and payments_without_place. \
             A result with unanswered is not zero; if a name or anchor is ambiguous, call again with a candidate's interpretation.""";
 
     /** The name of the tool. */
@@ -103,8 +104,10 @@ public final class AnswerTool {
                         "kind",
                         "For health, a series such as weight, heart_rate, resting_heart_rate, active_energy or floors."
                                 + " For sleep: deep_sleep, rem_sleep, light_sleep or awake. For watches: film or episode."
-                                + " For visits and days, a kind of place such as museum or hotel.")
-                .text("title", "Words of a title or series.")
+                                + " For visits and days, a kind of place such as museum or hotel."
+                                + " For purchases: hotel, flight, train, bus, car, event, restaurant, order or booking.")
+                .text("title", "Words of a title, series, counterparty or purchase.")
+                .text("currency", "For spending and purchases, a code such as EUR.")
                 .text(
                         "shows",
                         "For a count of photos, what they show, such as dogs. The result is approximate: say \"about\", and \"none found\" instead of zero.");

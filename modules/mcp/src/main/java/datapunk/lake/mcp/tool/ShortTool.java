@@ -41,7 +41,7 @@ public record ShortTool(String name, JsonObject definition, boolean needsZone) {
                     time: HH:mm
                     place: A country, town or named place.
                     place_id person person_id channel service direction mode sport artist track weekdays
-                    kind: Such as weight, resting_heart_rate, deep_sleep, film or museum.
+                    kind: Such as weight, resting_heart_rate, deep_sleep, film, museum, hotel or flight.
                     title
                     shows: What photos show.
                     hours: Such as 22:00-05:00.

@@ -56,6 +56,8 @@ final class SubjectList {
             case PLAYS -> "music";
             case WATCHES -> "films, episodes, videos";
             case PAGES -> "web pages";
+            case SPENDING -> "payments; title is the counterparty";
+            case PURCHASES -> "bookings, orders and their prices; never add to spending";
             default -> "";
         };
     }

@@ -197,14 +197,17 @@ final class Aggregation {
     }
 
     private Optional<AnswerDraft> addUp() {
-        return quantity.isMean() && total.records() == 0
-                ? Optional.empty()
-                : Optional.of(state(quantity.round(total.combine())));
+        return quantity.isMean() && total.records() == 0 ? Optional.empty() : Optional.of(state(total.state()));
     }
 
     private Optional<AnswerDraft> average(FactScan scan) {
         double divisor = query.by().map(scan::countIntervals).orElse((double) total.records());
-        return divisor > 0 ? Optional.of(state(Quantity.roundToHundredths(total.sum() / divisor))) : Optional.empty();
+        if (divisor <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(state(total.findPrice()
+                .<Number>map(sum -> Prices.divide(sum, divisor))
+                .orElseGet(() -> Quantity.roundToHundredths(total.sum() / divisor))));
     }
 
     private AnswerDraft state(Number value) {
@@ -280,11 +283,15 @@ final class Aggregation {
                 fact.day(),
                 Double.isNaN(metres) ? Optional.empty() : Optional.of(Math.round(metres)),
                 findValue(fact),
-                !fact.photoDays().isEmpty());
+                !fact.photoDays().isEmpty(),
+                fact.findPrice().map(Prices::describe));
     }
 
     /** Returns the amount of a record, if the question has a measure and the record has it too. */
     private Optional<Number> findValue(Fact fact) {
+        if (measure == Measure.AMOUNT) {
+            return fact.findPrice().map(Prices::state);
+        }
         double amount = fact.measure(measure);
         return query.measure().isEmpty() || Double.isNaN(amount)
                 ? Optional.empty()

@@ -58,9 +58,15 @@ final class AnchorSearch {
     /** Finds the anchors at a place, and returns whether there are any; fault {@code question-invalid}. */
     boolean run(PlaceCondition place) throws IOException {
         HistoryQuery related = RelationValidator.toScan(relation.related());
-        var winners = new Aggregation(related, 0, OptionalInt.empty());
+        // Each currency has its own largest amount.
+        Map<String, Aggregation> winners = new TreeMap<>();
         boolean hasWinner = RelationValidator.selectsOneRecord(related);
-        Consumer<Fact> matches = hasWinner ? winners::add : fact -> add(readAnchor(fact));
+        Consumer<Fact> matches = hasWinner
+                ? fact -> winners.computeIfAbsent(
+                                MoneyAggregation.findCurrency(related, fact),
+                                _ -> new Aggregation(related, 0, OptionalInt.empty()))
+                        .add(fact)
+                : fact -> add(readAnchor(fact));
         boolean isWhole = needsWholeRecords(related);
         HistoryQuery scanned = isWhole ? related.withPeriod(Optional.empty(), Optional.empty()) : related;
         var scan = new FactScan(data, scanned, place, Optional.empty(), fact -> {
@@ -73,10 +79,12 @@ final class AnchorSearch {
         if (!scan.run()) {
             return false;
         }
-        if (hasWinner && related.by().isPresent()) {
-            winners.listWinningDays(scan).forEach(day -> add(anchors.readDay(day)));
-        } else if (hasWinner) {
-            winners.listWinners().forEach(fact -> add(readAnchor(fact)));
+        for (Aggregation best : winners.values()) {
+            if (related.by().isPresent()) {
+                best.listWinningDays(scan).forEach(day -> add(anchors.readDay(day)));
+            } else {
+                best.listWinners().forEach(fact -> add(readAnchor(fact)));
+            }
         }
         return count > 0;
     }

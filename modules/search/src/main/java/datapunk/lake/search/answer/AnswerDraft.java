@@ -22,6 +22,7 @@ final class AnswerDraft {
     private Optional<LocalDate> date = Optional.empty();
     private String name = "";
     private long ties;
+    private Optional<HistoryAnswer.MoneyResult> money = Optional.empty();
     private List<Row> rows = List.of();
     private OptionalInt totalRows = OptionalInt.empty();
 
@@ -54,6 +55,11 @@ final class AnswerDraft {
         return this;
     }
 
+    AnswerDraft setMoney(HistoryAnswer.MoneyResult result) {
+        money = Optional.of(result);
+        return this;
+    }
+
     AnswerDraft setRows(Stream<? extends Row> page, int total) {
         rows = page.map(Row.class::cast).toList();
         totalRows = OptionalInt.of(total);
@@ -62,7 +68,18 @@ final class AnswerDraft {
 
     HistoryAnswer build(HistoryQuery query, Gaps gaps) {
         return new HistoryAnswer(
-                query, value, unit, date, name, omitZero(ties), rows, totalRows, evidence, Optional.empty(), gaps);
+                query,
+                value,
+                unit,
+                date,
+                name,
+                omitZero(ties),
+                rows,
+                totalRows,
+                evidence,
+                Optional.empty(),
+                gaps,
+                money);
     }
 
     private static OptionalInt omitZero(long count) {

@@ -9,6 +9,7 @@ import datapunk.lake.bus.search.HistoryAnswer;
 import datapunk.lake.bus.search.HistoryConditions;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
+import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.HistoryRelation;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.model.kind.KindGroup;
@@ -16,6 +17,7 @@ import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.FactScan;
 import datapunk.lake.search.subject.IndexedSubjects;
 import datapunk.lake.search.subject.PlaceCondition;
+import datapunk.lake.search.subject.PurchaseFacts;
 import datapunk.lake.search.subject.RecordNames;
 import datapunk.lake.search.subject.RelatedTimes;
 import datapunk.lake.search.subject.SubjectRules;
@@ -67,10 +69,7 @@ public final class AnswerEngine {
                 "`shows` does not apply to comparisons and related queries.");
         Set<KindGroup> needed = EnumSet.noneOf(KindGroup.class);
         for (HistoryQuery side : listParts(query)) {
-            needed.addAll(
-                    IndexedSubjects.contains(side.subject())
-                            ? IndexedSubjects.listGroups(side)
-                            : Set.of(SubjectRules.of(side.subject()).group()));
+            needed.addAll(listGroups(side));
             if (SubjectRules.needsLocation(side)) {
                 needed.add(KindGroup.PLACES);
             }
@@ -86,6 +85,15 @@ public final class AnswerEngine {
         return query;
     }
 
+    private Set<KindGroup> listGroups(HistoryQuery query) {
+        if (query.subject() == Subject.PURCHASES) {
+            return PurchaseFacts.listNeededGroups(data, query);
+        }
+        return IndexedSubjects.contains(query.subject())
+                ? IndexedSubjects.listGroups(query)
+                : Set.of(SubjectRules.of(query.subject()).group());
+    }
+
     /** Answers a question as {@link AnswersApi#COMPUTE} does. */
     public Outcome answer(HistoryQuery given, int offset, OptionalInt limit) throws IOException {
         HistoryQuery query = admit(given);
@@ -94,7 +102,9 @@ public final class AnswerEngine {
         if (query.operation() == Operation.COMPARE) {
             return new SideComparison(this, query).answer(offset, limit);
         }
-        if (listParts(query).stream().anyMatch(part -> IndexedSubjects.contains(part.subject()))
+        if (listParts(query).stream()
+                        .anyMatch(
+                                part -> IndexedSubjects.contains(part.subject()) || part.subject() == Subject.PURCHASES)
                 && !data.openIndex().snapshot().isCurrent()) {
             return decline(Reason.INDEXING, query);
         }
@@ -139,7 +149,7 @@ public final class AnswerEngine {
         PlaceCondition place = PlaceCondition.ANYWHERE;
         if (candidates.size() == 1 && conditions.hasPlace()) {
             HistoryConditions named = candidates.getFirst().interpretation().conditions();
-            var places = NameResolver.requireKnown(names.findPlaces(conditions.place(), conditions.placeId()), "place");
+            var places = NameResolver.requireKnown(names.findPlaces(query), "place");
             place = places.getFirst().condition();
             QueryValidator.checkPlace(query, place);
             candidates = places.stream()
@@ -198,6 +208,16 @@ public final class AnswerEngine {
     private Outcome compute(
             HistoryQuery query, PlaceCondition place, Optional<RelatedTimes> related, int offset, OptionalInt limit)
             throws IOException {
+        if (query.subject().isMoney()) {
+            var money = new MoneyAggregation(query, offset, limit);
+            var scan = new FactScan(data, query, place, related, money::add);
+            if (!scan.run()) {
+                return decline(Reason.NO_DATA, query);
+            }
+            return money.finish(scan)
+                    .map(answer -> new Outcome(Optional.of(answer), Optional.empty()))
+                    .orElseGet(() -> decline(scan.hasMatch() ? Reason.NO_DATA : Reason.NO_MATCH, query));
+        }
         var aggregation = new Aggregation(query, offset, limit);
         var scan = new FactScan(data, query, place, related, aggregation::add);
         if (!scan.run() || aggregation.lacksValues()) {

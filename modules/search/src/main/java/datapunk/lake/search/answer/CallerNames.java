@@ -16,8 +16,10 @@ import datapunk.lake.search.question.Cue;
 import datapunk.lake.search.question.NameLookup;
 import datapunk.lake.search.subject.BirthdayFacts;
 import datapunk.lake.search.subject.CallerData;
+import datapunk.lake.search.subject.PurchaseFacts;
 import datapunk.lake.search.subject.RecordKind;
 import datapunk.lake.search.subject.RecordTitles;
+import datapunk.lake.search.subject.SpendingFacts;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,13 +90,29 @@ final class CallerNames implements NameLookup {
     @Override
     public boolean hasTitle(Subject subject, String words) {
         Fit fit = fits.computeIfAbsent(
-                List.of(subject, words),
-                _ -> look(() -> RecordKind.of(subject).isPresent()
-                                ? RecordTitles.exists(data, subject, words)
-                                : hasRecord(subject, "title", words))
-                        ? Fit.PART
-                        : Fit.NONE);
+                List.of(subject, words), _ -> look(() -> findTitle(subject, words)) ? Fit.PART : Fit.NONE);
         return fit != Fit.NONE;
+    }
+
+    private boolean findTitle(Subject subject, String words) throws IOException {
+        return switch (subject) {
+            case SPENDING -> SpendingFacts.hasTitle(data, words);
+            case PURCHASES -> PurchaseFacts.hasTitle(data, words);
+            default ->
+                RecordKind.of(subject).isPresent()
+                        ? RecordTitles.exists(data, subject, words)
+                        : hasRecord(subject, "title", words);
+        };
+    }
+
+    @Override
+    public boolean hasCounterparty(String words) {
+        return SpendingFacts.hasCounterparty(data, words);
+    }
+
+    @Override
+    public boolean hasAnswer(HistoryQuery query) {
+        return look(() -> isAnswered(query));
     }
 
     @Override
@@ -104,13 +122,17 @@ final class CallerNames implements NameLookup {
         return fit != Fit.NONE;
     }
 
-    /** Asks for the last record with one condition. A name with several meanings counts as found. */
+    /** Asks for the last record with one condition. */
     private boolean hasRecord(Subject subject, String condition, String value) throws IOException {
         Map<String, String> fields =
                 Map.of("operation", "last", "subject", RecordJson.toCode(subject), condition, value);
+        return isAnswered(new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read());
+    }
+
+    /** A name with several meanings counts as found. */
+    private boolean isAnswered(HistoryQuery query) throws IOException {
         try {
-            HistoryQuery last = new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read();
-            Outcome outcome = engine.answer(last, 0, OptionalInt.of(1));
+            Outcome outcome = engine.answer(query, 0, OptionalInt.of(1));
             return outcome.unanswered()
                     .map(one -> one.reason() == Reason.AMBIGUOUS)
                     .orElse(true);

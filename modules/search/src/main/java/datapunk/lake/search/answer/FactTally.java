@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.HistoryAnswer.Evidence;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.subject.Fact;
 import datapunk.lake.search.subject.SubjectRules;
 import java.time.LocalDate;
@@ -14,17 +15,18 @@ import java.util.Set;
 /** The sum or mean of some facts in one measure, and the latest of them. */
 final class FactTally {
     private final Measure measure;
-    private final boolean isMean;
+    private final Quantity quantity;
     private final boolean countsDays;
     private final Set<LocalDate> days = new HashSet<>(0);
     private final Set<LocalDate> photoDays = new HashSet<>(0);
     private double sum;
     private long records;
+    private Optional<Price> money = Optional.empty();
     private Evidence latest = new Evidence(Fact.UNDATED, "", "");
 
     FactTally(HistoryQuery query, Quantity quantity) {
         measure = quantity.measure();
-        isMean = quantity.isMean();
+        this.quantity = quantity;
         countsDays = measure == Measure.DAYS && SubjectRules.isSplitByDay(query);
     }
 
@@ -42,6 +44,10 @@ final class FactTally {
         if (!countsDays || days.add(fact.day())) {
             sum += fact.measure(measure);
         }
+        if (measure == Measure.AMOUNT) {
+            Price paid = fact.findPrice().orElseThrow();
+            money = Optional.of(money.map(before -> Prices.add(before, paid)).orElse(paid));
+        }
         if (fact.day().isAfter(latest.date())) {
             latest = cite(fact, fact.day());
         }
@@ -53,7 +59,17 @@ final class FactTally {
 
     /** Returns the sum, or the mean of amounts that cannot be added. */
     double combine() {
-        return isMean ? sum / records : sum;
+        return quantity.isMean() ? sum / records : sum;
+    }
+
+    /** Returns the exact sum of amounts of money, which must all have the same currency. */
+    Optional<Price> findPrice() {
+        return money;
+    }
+
+    /** Returns the sum or mean as an answer shows it. */
+    Number state() {
+        return money.<Number>map(Prices::state).orElseGet(() -> quantity.round(combine()));
     }
 
     int countPhotoDays() {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -91,9 +92,10 @@ final class GroupTallies {
                 by == Grouping.COUNTRY ? label.key() : "",
                 by == Grouping.PLACE || by == Grouping.PERSON ? label.key() : "",
                 label.detail(),
-                quantity.round(group.tally().combine()),
+                group.tally().state(),
                 group.tally().findLatest().map(Evidence::date),
-                group.tally().countPhotoDays() > 0);
+                group.tally().countPhotoDays() > 0,
+                Optional.empty());
         return new RankedGroup(row, group.tally().findLatest().stream().toList());
     }
 }

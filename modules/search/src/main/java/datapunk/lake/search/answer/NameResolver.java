@@ -11,6 +11,7 @@ import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexedPlay;
 import datapunk.lake.search.people.ExchangeReader;
 import datapunk.lake.search.subject.CallerData;
+import datapunk.lake.search.subject.PlaceCondition;
 import datapunk.lake.search.text.Tokens;
 import datapunk.lake.timeline.entry.Play;
 import java.io.IOException;
@@ -45,6 +46,21 @@ final class NameResolver {
             places = new PlaceNames(data);
         }
         return id.isEmpty() ? places.find(name) : places.findById(id);
+    }
+
+    /** Finds what the place of a question can mean. A booking may lie in a town that the user has not been to. */
+    List<PlaceNames.PlaceMatch> findPlaces(HistoryQuery query) throws IOException {
+        String name = query.conditions().place();
+        List<PlaceNames.PlaceMatch> found = findPlaces(name, query.conditions().placeId());
+        if (!found.isEmpty()
+                || query.subject() != Subject.PURCHASES
+                || !query.conditions().placeId().isEmpty()) {
+            return found;
+        }
+        String town = Tokens.normalise(name);
+        var inTown = new PlaceCondition(
+                true, (site, _) -> Tokens.normalise(site.locality().town()).equals(town));
+        return town.isEmpty() ? found : List.of(new PlaceNames.PlaceMatch(name, "", "", true, inTown));
     }
 
     List<ExchangeReader.Partner> findPeople(String nameOrId) throws IOException {

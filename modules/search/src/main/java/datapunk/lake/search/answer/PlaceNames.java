@@ -38,15 +38,6 @@ import org.jspecify.annotations.Nullable;
 final class PlaceNames {
     private static final String ABROAD = "abroad";
 
-    /** The codes of all countries, by their normalised names. */
-    private static final Map<String, String> COUNTRIES = new HashMap<>();
-
-    static {
-        for (String code : Locale.getISOCountries()) {
-            AreaNames.of(new Locality(code, "", "", "", "", "")).forEach(name -> COUNTRIES.put(name, code));
-        }
-    }
-
     private final CallerData data;
     private final Map<Locality, Set<String>> areaNames = new HashMap<>();
     private final Map<String, Set<Locality>> areas;
@@ -98,7 +89,7 @@ final class PlaceNames {
         if (id.equals(ABROAD)) {
             return matchAbroad();
         }
-        if (COUNTRIES.containsValue(id)) {
+        if (AreaNames.findCountry(id).equals(Optional.of(id))) {
             return List.of(matchCountry(id));
         }
         return places.values().stream()
@@ -187,9 +178,12 @@ final class PlaceNames {
                         () -> matchAreas(name, within, true),
                         () -> matchCategory(name, within, suffix),
                         () -> selectPlaces(Stream.of(name), within, suffix, true),
-                        () -> COUNTRIES.containsKey(name) && suffix.isEmpty()
-                                ? List.of(matchCountry(COUNTRIES.get(name)))
-                                : List.of(),
+                        () ->
+                                AreaNames.findCountry(name)
+                                        .filter(_ -> suffix.isEmpty())
+                                        .map(PlaceNames::matchCountry)
+                                        .stream()
+                                        .toList(),
                         () -> selectPlaces(synonyms.stream(), within, suffix, true),
                         () -> areas.keySet().stream()
                                 .filter(area -> synonyms.isEmpty() && area.startsWith(name + " "))
@@ -279,7 +273,7 @@ final class PlaceNames {
                 .filter(within)
                 .map(at -> {
                     String code = at.countryCode();
-                    if (code.equals(COUNTRIES.get(name))
+                    if (AreaNames.findCountry(name).equals(Optional.of(code))
                             || Tokens.normalise(at.country()).equals(name)) {
                         return matchCountry(code);
                     }

@@ -22,7 +22,8 @@ record Quantity(Measure measure, String unit, boolean isMean, boolean hasDecimal
                     measure, unit, !series.isTotal(), !series.isTotal() || unit.equals(Measure.ENERGY.unit()));
         }
         boolean isMean = measure == Measure.HEART_RATE;
-        return new Quantity(measure, measure.unit(), isMean, isMean || measure == Measure.ENERGY);
+        return new Quantity(
+                measure, measure.unit(), isMean, isMean || measure == Measure.ENERGY || measure == Measure.AMOUNT);
     }
 
     /** Rounds an amount as an answer shows it. Amounts that look the same are tied. */

@@ -67,7 +67,7 @@ final class QueryDefaults {
         boolean ranksDays = query.subject() == Subject.COUNTRIES
                 || query.subject() == Subject.HOMES
                 || (query.subject() == Subject.SLEEP && query.by().equals(Optional.of(Grouping.HOUR)));
-        Measure ranked = ranksDays ? Measure.DAYS : counted;
+        Measure ranked = ranksDays ? Measure.DAYS : query.subject().isMoney() ? Measure.AMOUNT : counted;
         return switch (query.operation()) {
             case AT, LIST, NEXT, COMPARE -> Optional.empty();
             case FIRST, LAST -> query.subject() == Subject.HEALTH ? Optional.of(Measure.VALUE) : Optional.empty();

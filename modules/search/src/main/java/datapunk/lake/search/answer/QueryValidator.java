@@ -10,6 +10,8 @@ import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.bus.search.HistoryQueryReader;
+import datapunk.lake.search.receipt.PurchaseKind;
 import datapunk.lake.search.subject.HealthSeries;
 import datapunk.lake.search.subject.IndexedSubjects;
 import datapunk.lake.search.subject.PlaceCondition;
@@ -43,6 +45,7 @@ final class QueryValidator {
         checkPeriod(query, false);
         checkSubject(query);
         IndexedSubjects.checkConditions(query);
+        checkMoney(query);
         LimitValidator.check(query);
         checkOperation(query);
         checkQuantity(query);
@@ -118,6 +121,24 @@ final class QueryValidator {
                 "Only calls have a duration. Set `channel` to `call`.");
     }
 
+    private static void checkMoney(HistoryQuery query) {
+        String kind = query.conditions().kind();
+        require(
+                query.subject() != Subject.PURCHASES
+                        || kind.isEmpty()
+                        || PurchaseKind.parse(kind).isPresent(),
+                "The kinds of purchases are: " + String.join(", ", HistoryQueryReader.listCodes(PurchaseKind.class))
+                        + ".");
+        require(
+                query.subject() != Subject.PURCHASES || !SubjectRules.selectsDaysByCount(query),
+                "Not every purchase is recorded, so they are not counted or added up by day. Use the subject `spending`.");
+        require(
+                !query.subject().isMoney()
+                        || !SubjectRules.limitsDailyTotal(query)
+                        || !query.conditions().currency().isEmpty(),
+                "A limit on the amount of a day needs `currency`.");
+    }
+
     private static void checkOperation(HistoryQuery query) {
         Optional<Grouping> by = query.by();
         Measure measure = query.measure().orElse(Measure.COUNT);
@@ -138,7 +159,7 @@ final class QueryValidator {
                         SubjectRules.of(query.subject()).hasFuture()
                                 && by.isEmpty()
                                 && (hasSize || query.measure().isEmpty()),
-                        "`next` applies to events and birthdays, without `by`.");
+                        "`next` applies to events, birthdays and purchases, without `by`.");
             case SMALLEST ->
                 require(by.isPresent() || hasSize, "Set `by`, or a measure of a single record such as `duration`.");
             case COMPARE -> throw new IllegalStateException("Each side is checked by itself.");
@@ -200,7 +221,7 @@ final class QueryValidator {
         return switch (measure) {
             case COUNT -> subject == Subject.STEPS;
             case DAYS, NIGHTS -> subject == Subject.TRIPS || subject == Subject.VISITS || subject == Subject.HOMES;
-            case DISTANCE, DURATION, VALUE, HEART_RATE, ENERGY, ELEVATION -> true;
+            case DISTANCE, DURATION, VALUE, HEART_RATE, ENERGY, ELEVATION, AMOUNT -> true;
         };
     }
 

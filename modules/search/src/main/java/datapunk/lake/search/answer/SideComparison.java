@@ -7,18 +7,24 @@ import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.AnswersApi.Unanswered;
 import datapunk.lake.bus.search.ComparedSides;
 import datapunk.lake.bus.search.HistoryAnswer;
+import datapunk.lake.bus.search.HistoryAnswer.Amount;
 import datapunk.lake.bus.search.HistoryAnswer.Gaps;
 import datapunk.lake.bus.search.HistoryAnswer.GroupRow;
+import datapunk.lake.bus.search.HistoryAnswer.MoneyResult;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.subject.SubjectRules;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -69,7 +75,7 @@ final class SideComparison {
         return QueryValidator.complete(measured.with(operation, measured.measure(), measured.by()));
     }
 
-    /** Moves are compared by distance, and the rest by count. A subject without a count has its own default. */
+    /** Moves are compared by distance, money by amount, and the rest by count. A subject without a count has its own default. */
     private static Optional<Measure> chooseMeasure(HistoryQuery side) {
         boolean isOfOneRecord =
                 side.operation() == Operation.AVERAGE && side.by().isEmpty();
@@ -80,7 +86,7 @@ final class SideComparison {
         }
         List<Measure> measures = SubjectRules.of(side.subject()).measures();
         return Optional.of(
-                side.subject() == Subject.MOVES || !measures.contains(Measure.COUNT)
+                side.subject() == Subject.MOVES || side.subject().isMoney() || !measures.contains(Measure.COUNT)
                         ? measures.getFirst()
                         : Measure.COUNT);
     }
@@ -108,30 +114,94 @@ final class SideComparison {
         }
         List<HistoryQuery> sides =
                 answers.stream().map(HistoryAnswer::interpretation).toList();
-        var names = new SideNames(sides);
-        Stream<GroupRow> rows = answers.stream()
-                .skip(offset)
-                .limit(limit.orElse(answers.size()))
-                .map(side -> new GroupRow(
-                        names.name(side.interpretation()),
-                        "",
-                        "",
-                        "",
-                        side.value().orElseThrow(),
-                        Optional.empty(),
-                        side.gaps().photoDays().isPresent()));
+        List<GroupRow> rows = listRows(answers, new SideNames(sides));
         int share = AnswerDraft.MAX_EVIDENCE / answers.size();
-        HistoryAnswer answer = new AnswerDraft(answers.stream()
+        AnswerDraft draft = new AnswerDraft(answers.stream()
                         .flatMap(side -> side.evidence().stream().limit(share)))
                 .setUnit(answers.getFirst().unit())
-                .setRows(rows, answers.size())
-                .build(join(sides), joinGaps(answers));
+                .setRows(rows.stream().skip(offset).limit(limit.orElse(rows.size())), rows.size());
+        joinMoney(answers).ifPresent(draft::setMoney);
+        HistoryAnswer answer = draft.build(join(sides), joinGaps(answers));
         boolean hasOneAnchor =
                 answers.stream().map(HistoryAnswer::anchor).distinct().count() == 1;
         return new Outcome(
                 Optional.of(answer.with(
                         answer.interpretation(), answers.getFirst().anchor().filter(_ -> hasOneAnchor))),
                 Optional.empty());
+    }
+
+    /** Amounts of money have the rows of all sides once for each currency. */
+    private static List<GroupRow> listRows(List<HistoryAnswer> sides, SideNames names) {
+        List<String> currencies = listCurrencies(sides);
+        if (currencies.isEmpty()) {
+            return sides.stream()
+                    .map(side -> new GroupRow(
+                            names.name(side.interpretation()),
+                            "",
+                            "",
+                            "",
+                            side.value().orElseThrow(),
+                            Optional.empty(),
+                            side.gaps().photoDays().isPresent(),
+                            Optional.empty()))
+                    .toList();
+        }
+        List<GroupRow> rows = new ArrayList<>();
+        for (String currency : currencies) {
+            for (HistoryAnswer side : sides) {
+                Amount sum = listAmounts(side)
+                        .filter(amount -> amount.currency().equals(currency))
+                        .findFirst()
+                        .orElse(Prices.describe(new Price(BigDecimal.ZERO, currency)));
+                rows.add(new GroupRow(
+                        names.name(side.interpretation()),
+                        "",
+                        "",
+                        "",
+                        new BigDecimal(sum.amount()),
+                        Optional.empty(),
+                        false,
+                        Optional.of(sum)));
+            }
+        }
+        return rows;
+    }
+
+    private static Stream<Amount> listAmounts(HistoryAnswer side) {
+        return side.money().stream().flatMap(money -> money.amounts().stream());
+    }
+
+    private static List<String> listCurrencies(List<HistoryAnswer> sides) {
+        return sides.stream()
+                .flatMap(SideComparison::listAmounts)
+                .map(Amount::currency)
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<MoneyResult> joinMoney(List<HistoryAnswer> sides) {
+        List<MoneyResult> all =
+                sides.stream().flatMap(side -> side.money().stream()).toList();
+        List<String> currencies = listCurrencies(sides);
+        // Two places in one period lack the same payments.
+        Map<List<Object>, Integer> withoutPlace = new HashMap<>();
+        for (HistoryAnswer side : sides) {
+            HistoryQuery question = side.interpretation();
+            side.money()
+                    .map(MoneyResult::withoutPlace)
+                    .orElse(OptionalInt.empty())
+                    .ifPresent(count -> withoutPlace.merge(
+                            List.of(question.from(), question.to(), question.relation()), count, Math::max));
+        }
+        return all.stream()
+                .findAny()
+                .map(_ -> new MoneyResult(
+                        List.of(),
+                        currencies.size() == 1 ? currencies.getFirst() : "",
+                        all.stream().flatMap(money -> money.sources().stream()).collect(Collectors.toSet()),
+                        withoutPlace.values().stream()
+                                .mapToInt(Integer::intValue)
+                                .reduce(Integer::sum)));
     }
 
     /** A candidate is the whole comparison. It settles the name or anchor for every side that has the same. */

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 final class SideNames {
     /** These say more than the subject, so they replace it. */
-    private static final List<String> RECORD_FIELDS =
-            List.of("mode", "sport", "kind", "channel", "service", "title", "artist", "track", "person", "place");
+    private static final List<String> RECORD_FIELDS = List.of(
+            "mode", "sport", "kind", "channel", "service", "title", "artist", "track", "person", "place", "currency");
 
     private static final List<String> LABELLED_FIELDS = List.of("min", "max", "bounded", "without", "by");
 

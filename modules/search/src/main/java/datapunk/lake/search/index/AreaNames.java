@@ -3,8 +3,11 @@ package datapunk.lake.search.index;
 import datapunk.lake.geo.GermanTowns;
 import datapunk.lake.model.Locality;
 import datapunk.lake.search.text.Tokens;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +22,21 @@ public final class AreaNames {
             "TR", List.of("Turkey"),
             "KR", List.of("Korea"));
 
+    /** The codes of all countries, by their codes and normalised names. */
+    private static final Map<String, String> COUNTRIES = new HashMap<>();
+
+    static {
+        for (String code : Locale.getISOCountries()) {
+            of(new Locality(code, "", "", "", "", "")).forEach(name -> COUNTRIES.put(name, code));
+        }
+    }
+
     private AreaNames() {}
+
+    /** Finds the ISO code of a country by that code or by a normalised name. */
+    public static Optional<String> findCountry(String name) {
+        return Optional.ofNullable(COUNTRIES.get(name));
+    }
 
     /** The normalised names of a town, its region and its country, and the country's code in capitals. */
     public static Set<String> of(Locality at) {

@@ -219,7 +219,8 @@ final class AnchorClauseReader {
                 > 1);
         if (sentence.has(Cue.MOST)) {
             sentence.replace(Measure.DAYS);
-            return new SuperlativeRules(new OperationCues(sentence, cues.subject)).decide();
+            var settled = new OperationCues(sentence, cues.subject);
+            return cues.subject.isMoney() ? new MoneyRules(settled).decide() : new SuperlativeRules(settled).decide();
         }
         if (sentence.has(Cue.DAILY_TOTAL)) {
             return new Decision(Rule.RELATED, Operation.COUNT, Optional.of(Measure.DAYS), Optional.of(Grouping.DAY));

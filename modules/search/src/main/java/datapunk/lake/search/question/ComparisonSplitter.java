@@ -9,6 +9,7 @@ import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.search.question.QuestionPart.Hours;
 import datapunk.lake.search.question.QuestionPart.Period;
 import datapunk.lake.search.question.QuestionPart.Words;
+import datapunk.lake.search.receipt.PurchaseKind;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -181,7 +182,10 @@ final class ComparisonSplitter {
                     case SERVICE -> part.is(Service.values());
                     case MOTION -> part.is(Mode.values()) || part.is(Sport.values());
                     case CHANNEL -> part.is(Channel.values());
-                    case KIND -> part.is(WatchKind.values()) || part.is(HealthKind.values());
+                    case KIND ->
+                        part.is(WatchKind.values())
+                                || (part.is(PurchaseKind.values()) && part.is(Cue.NOUN))
+                                || part.is(HealthKind.values());
                     case SUBJECT -> part.is(Subject.values());
                     case DIRECTION -> part.is(Cue.SEND, Cue.GET);
                 })

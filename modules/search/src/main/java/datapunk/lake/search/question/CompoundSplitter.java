@@ -24,7 +24,9 @@ final class CompoundSplitter {
             Cue.VEHICLE,
             Cue.NOUN,
             Cue.WORK,
-            Cue.ABROAD);
+            Cue.ABROAD,
+            Cue.PAY,
+            Cue.COST);
 
     private final Vocabulary vocabulary;
 
@@ -34,7 +36,7 @@ final class CompoundSplitter {
 
     /** Returns the parts of a folded word, or none. */
     List<String> split(String word, Predicate<String> isName) {
-        for (int cut = MIN_PART; vocabulary.equals(Vocabulary.GERMAN) && cut <= word.length() - MIN_PART; cut++) {
+        for (int cut = MIN_PART; vocabulary.isGerman() && cut <= word.length() - MIN_PART; cut++) {
             String head = word.substring(0, cut);
             String tail = word.substring(cut);
             Optional<String> known = Stream.of(head, head.replaceFirst("s$", ""))

@@ -12,6 +12,7 @@ import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.search.question.Sentence.Phrase;
+import datapunk.lake.search.receipt.PurchaseKind;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
@@ -52,12 +53,14 @@ record ConditionChoice(Sentence sentence, Subject subject) {
                 sentence.collect(DayOfWeek.class),
                 chooseKind(),
                 sentence.findName(Cue.TITLE_NAME).text(),
-                "");
+                "",
+                sentence.findOnly(CurrencyWord.class).map(Enum::name).orElse(""));
     }
 
     private String chooseKind() {
         return sentence.findOnly(WatchKind.class)
                 .map(RecordJson::toCode)
+                .or(() -> sentence.findOnly(PurchaseKind.class).map(RecordJson::toCode))
                 .or(() -> sentence.findOnly(HealthKind.class).map(RecordJson::toCode))
                 .orElse(sentence.findName(Cue.PLACE_KIND).text());
     }
@@ -121,6 +124,7 @@ record ConditionChoice(Sentence sentence, Subject subject) {
                                         || !sentence.has(Cue.I, Cue.MY, Cue.PAST, Cue.PRESENT)));
             case TRIPS, HOMES -> isIn || isBareArea || sentence.follows(place, Cue.TO);
             case MOVES -> isIn || isBareArea || place.is(Cue.TO) || sentence.follows(place, Cue.TO, Cue.FROM);
+            case SPENDING, PURCHASES -> !sentence.follows(place, Cue.FROM, Cue.WITH);
             case PHOTOS -> isIn || isBareArea || sentence.follows(place, Cue.FROM);
             case CONTACT -> sentence.follows(place, Cue.IN) && place.is(Cue.AREA) && !sentence.follows(place, Cue.TO);
             default -> isIn || isBareArea;

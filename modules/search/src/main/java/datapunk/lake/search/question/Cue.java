@@ -100,6 +100,17 @@ public enum Cue {
     CALENDAR,
     /** Contact in both directions. */
     MUTUAL,
+    /** Spending money or paying, as a verb or noun. Only the vocabulary of money has this and the next cues. */
+    PAY,
+    /** A price. */
+    COST,
+    BUY,
+    BOOK,
+    /** The grouping by counterparty or seller. */
+    SELLER,
+    /** A kind of goods or a part of a receipt, by which no payment or purchase is sorted. */
+    CATEGORY,
+
     HOME,
     WORK,
     ABROAD,

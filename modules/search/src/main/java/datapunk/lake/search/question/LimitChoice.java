@@ -85,6 +85,12 @@ final class LimitChoice {
 
     private Measure chooseBounded(Bound bound) {
         String unit = bound.unit();
+        if (subject.isMoney()) {
+            boolean mayBeCount =
+                    !sentence.has(CurrencyWord.values()) && (sentence.has(Measure.DAYS) || sentence.isYesOrNo());
+            Refusal.LIMIT_IN_OTHER_UNIT.applyIf(!unit.isEmpty() || mayBeCount);
+            return Measure.AMOUNT;
+        }
         if (subject == Subject.HEALTH) {
             String own =
                     sentence.findOnly(HealthKind.class).map(HealthKind::unit).orElse("");

@@ -1,5 +1,6 @@
 package datapunk.lake.search.question;
 
+import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import java.time.MonthDay;
 import java.util.Optional;
@@ -20,6 +21,12 @@ public interface NameLookup {
 
     /** Whether a record of a subject has these words in its title. */
     boolean hasTitle(Subject subject, String words);
+
+    /** Whether a payment went to somebody with these words in their name. */
+    boolean hasCounterparty(String words);
+
+    /** Whether a question has an answer, or several. */
+    boolean hasAnswer(HistoryQuery query);
 
     /** Whether a trip has led to a place. */
     boolean hasTripTo(String place);

@@ -65,6 +65,8 @@ final class NameReader {
                 || possible.has(Cue.I, Cue.PAST, Subject.SLEEP, Cue.CALENDAR)
                 || (possible.has(Cue.MY) && possible.has(HealthKind.values()))
                 || possible.has(Measure.values())
+                || (possible.has(Cue.COST, Cue.PAY)
+                        && (possible.has(Cue.MY) || PeriodParser.mayHaveDate(words.joinFolded(0, words.size()))))
                 || (possible.has(Cue.PLURAL) && !isSearch);
         // "First" or "did" alone makes no question of a name.
         boolean isOneWord = possible.phrases.stream()
@@ -126,7 +128,7 @@ final class NameReader {
                 || words.joinFolded(0, start).endsWith("name of the")
                 || (before.is(Cue.FIRST, Cue.LAST) && !before.is(Cue.GO) && possible.has(Cue.WHAT))
                 || (before.is(Subject.VISITS) && possible.has(Cue.MOST) && !possible.has(Cue.I));
-        if (!isAsked || describesNext) {
+        if (!isAsked || describesNext || words.vocabulary.isForMoney()) {
             return Optional.empty();
         }
         Cue number = text.matches(".*(?:s|en)") ? Cue.PLACE_KIND : Cue.SINGULAR;
@@ -138,6 +140,9 @@ final class NameReader {
         String text = words.joinTyped(start, length);
         boolean mayBePart = hasUnknown && canBoundName(start) && canBoundName(start + length - 1);
         Optional<Words> name = findProperName(text, hasUnknown, mayBePart, before);
+        if (words.vocabulary.isForMoney()) {
+            return new MoneyNames(words, names).choose(start, length, name, before);
+        }
         if (!hasUnknown || !canBoundTitle(start) || !canBoundTitle(start + length - 1)) {
             return name;
         }

@@ -28,6 +28,9 @@ final class OperationChoice {
     }
 
     Decision decide() {
+        if (cues.subject.isMoney()) {
+            return new MoneyRules(cues).decide();
+        }
         if (isAboutNext()) {
             return new EndRules(cues).decideNext();
         }

@@ -51,7 +51,8 @@ final class OperationCues {
     }
 
     boolean asksForAmount() {
-        return measure.isPresent() || sentence.has(Cue.HOW_MANY, Cue.HOW_MUCH, Cue.HOW_OFTEN, Cue.HOW_LONG, Cue.TOTAL);
+        return measure.isPresent()
+                || sentence.has(Cue.HOW_MANY, Cue.HOW_MUCH, Cue.HOW_OFTEN, Cue.HOW_LONG, Cue.TOTAL, Cue.PAY, Cue.COST);
     }
 
     /** Whether the group comes with "each", as in "per month" and "monthly". */
@@ -63,6 +64,9 @@ final class OperationCues {
     Optional<Measure> findMeasure() {
         if (measure.isPresent()) {
             return measure;
+        }
+        if (subject.isMoney()) {
+            return Optional.of(MoneyRules.findMeasure(sentence));
         }
         if (subject == Subject.HEALTH) {
             boolean countsDays = !addsUp()

@@ -1,5 +1,6 @@
 package datapunk.lake.search.question;
 
+import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.search.question.ParsedQuestion.Declined;
 import datapunk.lake.search.question.ParsedQuestion.Understood;
@@ -80,7 +81,33 @@ public record QuestionParser(NameLookup names, LocalDate today, ZoneId zone) {
         if (typed.size() > MAX_WORDS) {
             return new Declined(Refusal.SEARCH_SYNTAX, List.of());
         }
-        List<TypedWords> languages = TypedWords.readInBothLanguages(typed);
+        ParsedQuestion plain = parseIn(TypedWords.readInBothLanguages(typed));
+        if (plain instanceof Understood understood && understood.query().subject() != Subject.EVENTS) {
+            return plain;
+        }
+        List<TypedWords> aboutMoney = TypedWords.readAboutMoney(QuestionText.spellForMoney(typed));
+        return aboutMoney.isEmpty() ? plain : choose(plain, parseIn(aboutMoney), aboutMoney.getFirst());
+    }
+
+    /** "My next flight" is a booking if there is one. Of two failures, that with fewer unknown words says why. */
+    private ParsedQuestion choose(ParsedQuestion plain, ParsedQuestion money, TypedWords words) {
+        return switch (money) {
+            case Understood understood ->
+                (plain instanceof Declined && MoneySenses.namesMoney(words.possible))
+                                || names.hasAnswer(understood.query())
+                        ? money
+                        : plain;
+            case Declined declined ->
+                plain instanceof Declined other
+                                && (declined.unknownWords().size()
+                                        < other.unknownWords().size())
+                        ? money
+                        : plain;
+        };
+    }
+
+    private ParsedQuestion parseIn(List<TypedWords> languages) {
+        List<String> typed = languages.getFirst().typed;
         Optional<Reading> related = new RelationSplitter(this, languages.getFirst()).read();
         if (related.isPresent() && !related.get().yieldsToPlain()) {
             return related.get().question();

@@ -50,11 +50,22 @@ final class QuestionText {
     /** Forms that the vocabulary lacks, because they would need an entry for every weekday or name. */
     private static final List<Map.Entry<Pattern, String>> SPELLINGS = Vocabulary.readRewrites("spellings");
 
+    private static final List<Map.Entry<Pattern, String>> MONEY_SPELLINGS = Vocabulary.readRewrites("spellings-money");
+
     private QuestionText() {}
 
     static List<String> splitWords(String text) {
-        String spelled = text.replace("–", " - ");
-        for (Map.Entry<Pattern, String> rule : SPELLINGS) {
+        return splitWords(text.replace("–", " - "), SPELLINGS);
+    }
+
+    /** Rewrites words to the forms that the vocabulary of money has. */
+    static List<String> spellForMoney(List<String> words) {
+        return splitWords(String.join(" ", words), MONEY_SPELLINGS);
+    }
+
+    private static List<String> splitWords(String text, List<Map.Entry<Pattern, String>> rules) {
+        String spelled = text;
+        for (Map.Entry<Pattern, String> rule : rules) {
             spelled = rule.getKey().matcher(spelled).replaceAll(rule.getValue());
         }
         return SEPARATOR.splitAsStream(spelled).filter(word -> !word.isEmpty()).toList();

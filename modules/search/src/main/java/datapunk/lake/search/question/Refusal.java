@@ -44,6 +44,9 @@ public enum Refusal {
     FILMS_IN_GENERAL("what is the longest film"),
     MANNER("how did I sleep"),
     CALORIES_EATEN("how many calories did I have yesterday"),
+    CATEGORY_OF_SPENDING("how much did I spend on groceries"),
+    MONEY_RECEIVED("how much did Stadtwerke pay me"),
+    PRICE_IN_GENERAL("how much does a hotel in Rome cost"),
 
     // The conditions.
 
@@ -74,8 +77,11 @@ public enum Refusal {
     DEFINITION("what does heart rate mean"),
     /** The present tense asks for a plan or a timetable. */
     PLAN("when is my flight to Rome"),
-    MONEY_SPENT("how much did I spend at the gym"),
-    PRICE("how much was my flight"),
+    /** Money is spent on something that is no purchase or counterparty. */
+    MONEY_SPENT("how much did I spend on swimming"),
+    PRICE("how much was my swim"),
+    /** A booking counts on its first day, and not on the day when it was made. */
+    DAY_OF_BOOKING("when did I book the hotel in Rome"),
     /** Only the usual one is known. */
     BEDTIME("how often did I go to bed after 11pm"),
     FREQUENCY_OF_DAILY_VALUES("how often did I sleep"),

@@ -48,7 +48,9 @@ final class RelationSplitter {
         Cue.MORE,
         Cue.MOST,
         Cue.FIRST,
-        Cue.LAST
+        Cue.LAST,
+        Cue.COST,
+        Cue.PAY
     };
 
     private final QuestionParser parser;
@@ -153,6 +155,10 @@ final class RelationSplitter {
         if (marker.has(Trait.CONJUNCTION)) {
             boolean areTwoPlaces = main.conditions().hasPlace() && anchor.isAbout(Subject.VISITS);
             return saysBoth || marker.length() > 1 || !areTwoPlaces;
+        }
+        if (main.subject().isMoney() && marker.has(Trait.PREPOSITION)) {
+            // What was spent "on the concert" was not spent during it.
+            return anchor.isAbout(Subject.TRIPS);
         }
         boolean isPlace = anchor.isAbout(Subject.VISITS) && !anchor.isDefinite() && !anchor.hasWinner();
         if (isPlace && marker.has(Trait.PREPOSITION)) {

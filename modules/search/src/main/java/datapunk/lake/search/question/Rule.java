@@ -4,6 +4,9 @@ package datapunk.lake.search.question;
 public enum Rule {
     RELATED("how far did I cycle on days when I ran"),
     COMPARISON("did I cycle or drive more in 2022"),
+    SUM_OF_MONEY("how much did I spend in Rome"),
+    AVERAGE_AMOUNT("how much do I spend a month"),
+    WHICH_PURCHASE("which hotel did we book in Rome"),
     NEXT("when is my next Spanish lesson"),
     FIRST_OR_LAST("when was I last in Rome"),
     USUAL_BEDTIME("when do I usually go to bed"),

@@ -26,6 +26,9 @@ final class SubjectChoice {
 
     static Subject choose(Sentence sentence) {
         new WordSenses(sentence).settle();
+        if (MoneySenses.isAboutMoney(sentence)) {
+            return MoneySenses.chooseSubject(sentence);
+        }
         Set<Subject> subjects = sentence.collect(Subject.class);
         sentence.phrases.stream()
                 .flatMap(phrase -> phrase.meanings().stream())

@@ -23,10 +23,10 @@ final class TypedWords {
 
     private final boolean[] isKnown;
 
-    TypedWords(Vocabulary vocabulary, List<String> typed) {
-        this.vocabulary = vocabulary;
+    TypedWords(Vocabulary offered, List<String> typed) {
         this.typed = typed;
         folded = typed.stream().map(Tokens::fold).toList();
+        vocabulary = offered.chooseFor(folded);
         isKnown = new boolean[typed.size()];
         for (int start = 0; start < typed.size(); start++) {
             int length = measurePhrase(start);
@@ -44,10 +44,20 @@ final class TypedWords {
 
     /** Reads words in both languages, with the one that knows more of them first. */
     static List<TypedWords> readInBothLanguages(List<String> typed) {
-        return Stream.of(Vocabulary.ENGLISH, Vocabulary.GERMAN)
-                .map(vocabulary -> new TypedWords(vocabulary, typed))
-                .sorted(Comparator.comparingLong(words ->
-                        -IntStream.range(0, typed.size()).filter(words::isKnown).count()))
+        return sortByKnownWords(
+                Stream.of(Vocabulary.ENGLISH, Vocabulary.GERMAN).map(vocabulary -> new TypedWords(vocabulary, typed)));
+    }
+
+    /** Does the same with the vocabularies of money, but only in a language in which the words are about money. */
+    static List<TypedWords> readAboutMoney(List<String> typed) {
+        return sortByKnownWords(Stream.of(Vocabulary.ENGLISH, Vocabulary.GERMAN)
+                .map(vocabulary -> new TypedWords(vocabulary.forMoney(), typed))
+                .filter(words -> words.vocabulary.isForMoney()));
+    }
+
+    private static List<TypedWords> sortByKnownWords(Stream<TypedWords> readings) {
+        return readings.sorted(Comparator.comparingLong(words ->
+                        -IntStream.range(0, words.size()).filter(words::isKnown).count()))
                 .toList();
     }
 
@@ -56,7 +66,7 @@ final class TypedWords {
     }
 
     boolean isGerman() {
-        return vocabulary.equals(Vocabulary.GERMAN);
+        return vocabulary.isGerman();
     }
 
     boolean isKnown(int word) {

@@ -7,6 +7,7 @@ import datapunk.lake.bus.search.HistoryConditions.Sport;
 import datapunk.lake.bus.search.HistoryQuery.Grouping;
 import datapunk.lake.bus.search.HistoryQuery.Measure;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
+import datapunk.lake.search.receipt.PurchaseKind;
 import datapunk.lake.search.subject.RecordKind;
 import datapunk.lake.search.text.PhraseLists;
 import datapunk.lake.search.text.Tokens;
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  * The phrases of a language. A line of its file has meanings, a colon, and phrases separated by commas. A meaning is a
  * {@link Cue} or a constant such as {@code Mode.CAR}. {@link PhraseLists} describes the phrases.
  * The nouns of each {@link RecordKind} are added to them.
+ *
+ * <p>Each language has a second vocabulary for questions about money, in which "flight" is a booking and "spend" is not
+ * about time. It has the phrases of a file such as {@code en-money.txt}, and those of the first that name no other
+ * subject. "Netflix" and "bike" are thus unknown to it, and can be a counterparty or goods.
  */
 final class Vocabulary {
     private static final Map<String, Enum<?>> MEANINGS = Stream.<Enum<?>[]>of(
@@ -41,7 +46,9 @@ final class Vocabulary {
                     DayOfWeek.values(),
                     DayPart.values(),
                     WatchKind.values(),
-                    HealthKind.values())
+                    HealthKind.values(),
+                    PurchaseKind.values(),
+                    CurrencyWord.values())
             .flatMap(Stream::of)
             .collect(Collectors.toMap(
                     one -> (one instanceof Cue ? "" : one.getDeclaringClass().getSimpleName() + ".") + one.name(),
@@ -54,8 +61,37 @@ final class Vocabulary {
     private final Set<String> otherWords = new HashSet<>();
     private final Set<String> words = new HashSet<>();
 
+    private final String language;
+    private final Vocabulary plain;
+    private final Vocabulary money;
+
     private Vocabulary(String language) {
-        for (String line : PhraseLists.readLines(language)) {
+        this.language = language;
+        plain = this;
+        addFile(language);
+        for (RecordKind kind : RecordKind.values()) {
+            add(kind.listNouns(language, false), Set.of(kind.subject(), Cue.NOUN));
+            add(kind.listNouns(language, true), Set.of(kind.subject(), Cue.NOUN, Cue.PLURAL));
+        }
+        collectWords();
+        money = new Vocabulary(this);
+    }
+
+    private Vocabulary(Vocabulary plain) {
+        language = plain.language;
+        this.plain = plain;
+        money = this;
+        addFile(language + "-money");
+        plain.phrases.forEach((phrase, meanings) -> {
+            if (meanings.stream().allMatch(MoneySenses::keepsMeaning)) {
+                phrases.putIfAbsent(phrase, meanings);
+            }
+        });
+        collectWords();
+    }
+
+    private void addFile(String file) {
+        for (String line : PhraseLists.readLines(file)) {
             String[] sides = line.split(":", 2);
             Set<Enum<?>> meanings = Stream.of(sides[0].split(" ", -1))
                     .filter(name -> !name.isEmpty())
@@ -63,10 +99,9 @@ final class Vocabulary {
                     .collect(Collectors.toUnmodifiableSet());
             add(sides[1], meanings);
         }
-        for (RecordKind kind : RecordKind.values()) {
-            add(kind.listNouns(language, false), Set.of(kind.subject(), Cue.NOUN));
-            add(kind.listNouns(language, true), Set.of(kind.subject(), Cue.NOUN, Cue.PLURAL));
-        }
+    }
+
+    private void collectWords() {
         phrases.keySet().forEach(phrase -> words.addAll(List.of(phrase.split(" ", -1))));
         words.addAll(PeriodParser.listWords(Locale.of(language)));
     }
@@ -83,6 +118,37 @@ final class Vocabulary {
                         Tokens.fold(phrase.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue")), meanings);
             }
         }
+    }
+
+    boolean isGerman() {
+        return language.equals("de");
+    }
+
+    /** Returns the vocabulary of the same language for questions about money. */
+    Vocabulary forMoney() {
+        return money;
+    }
+
+    /** Returns this vocabulary, unless it is that of money and some folded words are about something else. */
+    Vocabulary chooseFor(List<String> folded) {
+        if (!isForMoney()) {
+            return this;
+        }
+        var possible = new Sentence();
+        for (int start = 0; start < folded.size(); start++) {
+            for (int end = start + 1; end <= Math.min(folded.size(), start + TypedWords.MAX_PHRASE); end++) {
+                possible.add(
+                        "", find(String.join(" ", folded.subList(start, end))).orElse(Set.of()));
+            }
+            new CompoundSplitter(this)
+                    .split(folded.get(start), _ -> false)
+                    .forEach(part -> possible.add("", find(part).orElse(Set.of())));
+        }
+        return MoneySenses.isAboutMoney(possible) ? this : plain;
+    }
+
+    boolean isForMoney() {
+        return !equals(plain);
     }
 
     static Enum<?> parseMeaning(String name) {

@@ -49,7 +49,9 @@ public final class AnchorReader {
 
     /** Describes a fact that has a date. */
     public Anchor read(Fact fact) {
-        if (SubjectRules.hasOneRecordPerDay(query.subject()) || SubjectRules.selectsDaysByCount(query)) {
+        if (SubjectRules.hasOneRecordPerDay(query.subject())
+                || SubjectRules.selectsDaysByCount(query)
+                || fact.lacksTime()) {
             return readDay(fact.day());
         }
         var time = new Period(fact.start(), Math.max(fact.end(), fact.start() + 1));

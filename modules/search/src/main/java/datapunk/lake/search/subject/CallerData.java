@@ -19,6 +19,8 @@ import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.photo.AccountPhotos;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Search;
+import datapunk.lake.search.receipt.Purchase;
+import datapunk.lake.search.receipt.PurchaseList;
 import datapunk.lake.search.spending.MoneyRecords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -54,6 +56,7 @@ public final class CallerData implements Closeable {
     private @Nullable PeopleRoster roster;
     private @Nullable ExchangeReader exchanges;
     private @Nullable MoneyRecords money;
+    private @Nullable List<Purchase> purchases;
 
     /** What search has of one account. */
     public record Sources(
@@ -115,6 +118,18 @@ public final class CallerData implements Closeable {
         return readMoney().listOrders().stream()
                 .filter(order -> allows(order.group()))
                 .toList();
+    }
+
+    /** Returns the bookings, orders and totals of texts that the asker may read, each purchase once. */
+    List<Purchase> readPurchases() throws IOException {
+        if (purchases == null) {
+            purchases = PurchaseFacts.GROUPS.stream().noneMatch(this::allows)
+                    ? List.of()
+                    : PurchaseList.read(readBookings(), readOrders(), openIndex()).stream()
+                            .filter(purchase -> allows(purchase.kind().findGroup()))
+                            .toList();
+        }
+        return purchases;
     }
 
     /** Returns the appointments of an {@link EntryQuestions.Agenda} by their IDs. */

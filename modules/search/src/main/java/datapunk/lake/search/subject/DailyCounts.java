@@ -22,6 +22,9 @@ import java.util.Optional;
  * is wanted, so do the days of the {@link DayCoverage} that have no record.
  */
 final class DailyCounts {
+    /** Sums are rounded, so that amounts of money that add up to a limit do not miss it. */
+    private static final double PRECISION = 1e6;
+
     private final FactScan scan;
     private final HistoryLimits limits;
 
@@ -51,7 +54,7 @@ final class DailyCounts {
         }
         if (!limits.without()) {
             days.values().stream()
-                    .filter(day -> FactLimits.isWithin(limits, day.sum()))
+                    .filter(day -> FactLimits.isWithin(limits, Math.rint(day.sum() * PRECISION) / PRECISION))
                     .forEach(day -> scan.accept(day.example().withAmounts(Map.of(added, day.sum()))));
             if (!FactLimits.isWithin(limits, 0)) {
                 return hasData;

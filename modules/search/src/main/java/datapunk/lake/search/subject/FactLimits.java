@@ -72,7 +72,8 @@ final class FactLimits {
         if (!usesClock && bounded.isEmpty()) {
             return Optional.of(part);
         }
-        if ((usesClock && !record.isDated()) || (bounded.isPresent() && Double.isNaN(record.measure(bounded.get())))) {
+        if ((usesClock && (!record.isDated() || record.lacksTime()))
+                || (bounded.isPresent() && Double.isNaN(record.measure(bounded.get())))) {
             untested++;
             return Optional.empty();
         }

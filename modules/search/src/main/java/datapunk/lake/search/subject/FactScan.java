@@ -9,6 +9,7 @@ import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonObject;
@@ -50,6 +51,7 @@ public final class FactScan {
     private int untestedInInnerScan;
     private boolean innerScanLacksValues;
     private boolean hasUndatedData;
+    private int withoutPlace;
 
     /** Reads the timeline for a valid question that the caller may ask. The facts come in any order. */
     public FactScan(
@@ -139,6 +141,11 @@ public final class FactScan {
         hasUndatedData |= query.from().isEmpty() && query.to().isEmpty() && IndexedSubjects.isPlainCount(query);
     }
 
+    /** Notes a purchase without a date, which counts unless the question has a period. */
+    void noteUndatedPurchase() {
+        hasUndatedData |= around.always();
+    }
+
     /** Notes a record of an inner scan that lacks its measure. */
     void noteMissingValue() {
         untestedInInnerScan++;
@@ -219,13 +226,35 @@ public final class FactScan {
 
     /** Does the same for a part that is known to belong to the period, whatever its day. */
     void offerWithinPeriod(Fact record, Fact part) {
-        hasLocation |= !part.site().locality().country().isEmpty();
+        hasLocation |= !part.site().locality().equals(Locality.UNKNOWN);
         if (place.sites().test(part.site(), part.day())) {
-            related.map(times -> times.apply(part))
-                    .orElse(Optional.of(part))
-                    .flatMap(counted -> limits.apply(record, counted))
-                    .ifPresent(this::accept);
+            applyShared(record, part).ifPresent(this::accept);
         }
+    }
+
+    /** Passes on a fact that belongs to the place whatever its site, if it meets the other shared conditions. */
+    void offerAtPlace(Fact fact) {
+        if (isWanted(fact.day())) {
+            applyShared(fact, fact).ifPresent(this::accept);
+        }
+    }
+
+    /** Counts a fact that has no place, if it meets the other shared conditions. */
+    void noteWithoutPlace(Fact fact) {
+        if (isWanted(fact.day()) && applyShared(fact, fact).isPresent()) {
+            withoutPlace++;
+        }
+    }
+
+    /** Counts the payments that were left out because they have no place. */
+    public int countWithoutPlace() {
+        return withoutPlace;
+    }
+
+    private Optional<Fact> applyShared(Fact record, Fact part) {
+        return related.map(times -> times.apply(part))
+                .orElse(Optional.of(part))
+                .flatMap(counted -> limits.apply(record, counted));
     }
 
     /** Passes on a fact that meets all conditions. */
@@ -236,7 +265,7 @@ public final class FactScan {
 
     /** Appointments and birthdays that are still to come count only for the next one, or in a period with an end. */
     private boolean isOnWantedSideOfNow(Fact fact) {
-        if (!rules.hasFuture()) {
+        if (!rules.hasFuture() || query.subject() == Subject.PURCHASES) {
             return true;
         }
         return switch (query.operation()) {

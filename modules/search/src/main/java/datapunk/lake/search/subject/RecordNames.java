@@ -76,7 +76,8 @@ public final class RecordNames {
                 answer.totalRows(),
                 evidence,
                 answer.anchor(),
-                answer.gaps());
+                answer.gaps(),
+                answer.money());
     }
 
     /** Loads the titles of some records. It is empty for a subject whose facts have their names. */

@@ -31,6 +31,9 @@ public final class RelatedTimes {
     private final RangeSet days = new RangeSet();
     private final RangeSet times = new RangeSet();
 
+    /** The days of the anchors that are long enough to have the records of which only the day is known. */
+    private final RangeSet coveredDays = new RangeSet();
+
     /** On each of these days, the start of the first anchor or the end of the last one. */
     private final Map<LocalDate, Long> limits = new HashMap<>();
 
@@ -54,6 +57,9 @@ public final class RelatedTimes {
     public void add(Anchor anchor) {
         DayRange range = findDays(anchor);
         days.add(range.first(), range.last() + 1);
+        if (anchor.coversDays()) {
+            coveredDays.add(range.first(), range.last() + 1);
+        }
         if (isByDay || !relation.days().orElse(HistoryRelation.OWN_DAY).equals(HistoryRelation.OWN_DAY)) {
             return;
         }
@@ -122,6 +128,14 @@ public final class RelatedTimes {
                 || query.subject() == Subject.COUNTRIES;
         if (isDuring && isVisit && fact.end() > fact.start()) {
             return cut(fact);
+        }
+        if (isDuring
+                && (fact.lacksTime() || query.subject() == Subject.PURCHASES)
+                && coveredDays.contains(fact.day().toEpochDay())) {
+            return Optional.of(fact);
+        }
+        if (isDuring && fact.lacksTime()) {
+            return Optional.empty();
         }
         boolean isWanted = query.subject() == Subject.HOMES
                 || (fact.isDated() && (isDuring ? times.contains(fact.start()) : isOnWantedSide(fact)));

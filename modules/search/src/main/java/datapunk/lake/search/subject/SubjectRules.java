@@ -76,6 +76,8 @@ public record SubjectRules(
             case HEALTH -> createDailyWithKinds(HEALTH, DailyFacts::read, VALUE, DAYS);
             case HOMES ->
                 new SubjectRules(PLACES, false, List.of(DAYS, COUNT, DURATION), Set.of(), Set.of(), HomeFacts::read);
+            case SPENDING -> createMoney(KindGroup.MONEY, SpendingFacts::read, "title", "currency");
+            case PURCHASES -> createMoney(KindGroup.BOOKINGS, PurchaseFacts::read, "title", "currency", "kind");
             default -> IndexedSubjects.describe(subject);
         };
     }
@@ -92,7 +94,7 @@ public record SubjectRules(
                 subject,
                 IndexedSubjects.contains(subject)
                         ? IndexedSubjects.listGroups(subject, Channel.WRITTEN)
-                        : Set.of(rules.group),
+                        : subject == Subject.PURCHASES ? PurchaseFacts.GROUPS : Set.of(rules.group),
                 rules.measures,
                 rules.conditions.stream().sorted().toList(),
                 rules.groupings.stream().sorted().toList(),
@@ -101,7 +103,12 @@ public record SubjectRules(
 
     /** Whether its records may lie in the future. */
     public boolean hasFuture() {
-        return group == KindGroup.APPOINTMENTS || group == KindGroup.CONTACTS;
+        return group == KindGroup.APPOINTMENTS || group == KindGroup.CONTACTS || group == KindGroup.BOOKINGS;
+    }
+
+    private static SubjectRules createMoney(KindGroup group, FactReader reader, String... conditions) {
+        return new SubjectRules(
+                group, false, List.of(Measure.AMOUNT, COUNT, DAYS), Set.of(Grouping.TITLE), Set.of(conditions), reader);
     }
 
     private static SubjectRules createDaily(KindGroup group, FactReader reader, Measure... measures) {
@@ -156,7 +163,7 @@ public record SubjectRules(
                 && !hasOneRecordPerDay(query.subject())
                 && query.limits()
                         .bounded()
-                        .map(Set.of(DISTANCE, DURATION, ENERGY, ELEVATION)::contains)
+                        .map(Set.of(DISTANCE, DURATION, ENERGY, ELEVATION, Measure.AMOUNT)::contains)
                         .orElse(false);
     }
 

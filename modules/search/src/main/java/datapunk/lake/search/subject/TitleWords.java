@@ -5,10 +5,13 @@ import datapunk.lake.search.text.PhraseLists;
 import datapunk.lake.search.text.Tokens;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,9 +69,19 @@ final class TitleWords {
 
     /** Whether a title that is not read from the index has some words. Every title has none. */
     static boolean areIn(String title, String text) {
-        return text.isEmpty()
-                || Tokens.sequence(text).stream()
-                        .noneMatch(word -> Collections.disjoint(listForms(word), Tokens.sequence(title)));
+        return compile(text).test(title);
+    }
+
+    /** Returns the same test for many titles. */
+    static Predicate<String> compile(String text) {
+        List<Set<String>> words =
+                Tokens.sequence(text).stream().map(TitleWords::listForms).toList();
+        Map<String, Boolean> tested = new HashMap<>();
+        return title -> words.isEmpty()
+                || tested.computeIfAbsent(title, _ -> {
+                    List<String> own = Tokens.sequence(title);
+                    return words.stream().noneMatch(forms -> Collections.disjoint(forms, own));
+                });
     }
 
     private static Query matchInAppointment(String field, String word) {

@@ -33,7 +33,7 @@ class QuestionParserTest {
 
     @ParameterizedTest
     @CsvFileSource(
-            resources = {"questions.txt", "related.txt"},
+            resources = {"questions.txt", "related.txt", "money.txt"},
             delimiter = '|',
             quoteCharacter = '^')
     void understands(String question, String expected) {

@@ -1,5 +1,6 @@
 package datapunk.lake.search.answer;
 
+import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.search.question.Cue;
 import datapunk.lake.search.question.NameLookup;
@@ -54,6 +55,10 @@ final class TestNames implements NameLookup {
             List.of("rome marathon"),
             Subject.SEARCHES,
             List.of("sourdough recipe"),
+            Subject.SPENDING,
+            List.of("corner market", "rewe markt gmbh", "netflix", "stadtwerke", "rent", "miete"),
+            Subject.PURCHASES,
+            List.of("usb webcam amazon", "wireless headphones", "kopfhorer", "hotel corvo porto"),
             Subject.PAGES,
             List.of("wikipedia org"));
     private static final Map<String, String> KINDS =
@@ -75,6 +80,17 @@ final class TestNames implements NameLookup {
     public boolean hasTitle(Subject subject, String words) {
         return TITLES.getOrDefault(subject, List.of()).stream()
                 .anyMatch(title -> Tokens.sequence(title).containsAll(Tokens.sequence(words)));
+    }
+
+    @Override
+    public boolean hasCounterparty(String words) {
+        return hasTitle(Subject.SPENDING, words) && !words.matches("rent|Miete");
+    }
+
+    /** Something is booked, but nothing that leads to a place or has a title. */
+    @Override
+    public boolean hasAnswer(HistoryQuery query) {
+        return !query.conditions().hasPlace() && query.conditions().title().isEmpty();
     }
 
     @Override

@@ -12,6 +12,7 @@ import datapunk.lake.web.export.Csv;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ final class AnswerDownload {
                 });
     }
 
-    /** The columns for a name, ties and photos follow the fixed ones, and only in an answer that has them. */
+    /** The columns for a name, ties, photos and money follow the fixed ones, and only in an answer that has them. */
     private void appendHeader(HistoryAnswer first) {
         if (first.totalRows().isEmpty()) {
             columns.addAll(VALUE_COLUMNS);
@@ -75,6 +76,9 @@ final class AnswerDownload {
         }
         if (first.gaps().photoDays().isPresent()) {
             columns.add("from_photos");
+        }
+        if (request.query().subject().isMoney()) {
+            columns.addAll(List.of("amount", "currency"));
         }
         file.append(Csv.formatRow(columns.stream()));
     }
@@ -122,7 +126,8 @@ final class AnswerDownload {
 
     private void append(Record row, String unit) {
         JsonObject json = RecordJson.write(row);
-        json.put("unit", json.containsKey("value") ? unit : "");
+        json.getJsonArray("amounts", JsonArray.of()).forEach(only -> json.mergeIn((JsonObject) only));
+        json.put("unit", json.containsKey("value") || json.containsKey("amounts") ? unit : "");
         file.append(Csv.formatRow(columns.stream().map(json::getValue)));
     }
 }

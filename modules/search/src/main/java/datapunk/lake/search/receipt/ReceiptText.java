@@ -1,0 +1,200 @@
+package datapunk.lake.search.receipt;
+
+import datapunk.lake.search.booking.Price;
+import datapunk.lake.search.syntax.Dates;
+import datapunk.lake.search.text.Tokens;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads what an email or document says about a purchase, by English and German labels. Whatever it does not state
+ * clearly is empty.
+ *
+ * <p>"Booking H60050 at Hotel Corvo, Prague. Arrival: 11 February 2022. Total: EUR 267.00" has the reference H60050, the
+ * kind hotel, the venue Hotel Corvo, the town Prague and the first day 11 February 2022.
+ *
+ * @param sender the name of an email's sender
+ * @param subject of an email, or the title of a document
+ * @param body with the texts of the attachments
+ */
+public record ReceiptText(String sender, String subject, String body) {
+    /** Each notice of a cancellation has one of these words. */
+    static final List<String> CANCELLATION_WORDS = List.of(
+            "cancelled",
+            "canceled",
+            "cancellation",
+            "storniert",
+            "stornierung",
+            "stornobestatigung",
+            "stornierungsbestatigung");
+
+    private static final Pattern TRANSACTION = compile(
+            "\\b(?:booking|booked|reserv|confirm|order|receipt|invoice|purchase|paid|payment|ticket|bill\\b|your stay)"
+                    + "|buchung|gebucht|bestätig|bestell|quittung|rechnung|beleg|kauf|zahlung|bezahlt|fahrkarte|aufenthalt");
+
+    /** These are the subjects of adverts, of offers that were not taken, and of money that comes in. */
+    private static final Pattern NO_PURCHASE = compile(
+            "\\b(?:newsletter|offers?|deals?|sale|save|cart|basket|quote|quotation|estimate|refund\\w*|payslip|statement"
+                    + "|reminder to pay|you(?:.ve| have)? (?:sold|received)|(?:complete|finish) your|still (?:interested|looking|available)|price (?:alert|drop))\\b|% off|rabatt"
+                    + "|angebot|warenkorb|voranschlag|gutschrift|erstattung|gehalt|kontoauszug|verkauft|mahnung");
+
+    private static final Pattern ADVERT = compile(
+            "\\b(?:unsubscribe|newsletter|(?:book|buy|order|shop) (?:now|today)|abbestellen|jetzt (?:buchen|kaufen|bestellen))\\b");
+    private static final Pattern CANCELLED_SUBJECT = compile(
+            "(?<!free )(?<!kostenlose )\\b(?:cancell?ed|cancellation(?! (?:policy|deadline|period))|storniert\\b|storn(?:o|ierungs)bestätigung|stornierung\\b)");
+    private static final Pattern CANCELLED_BODY = compile(
+            "\\b(?:(?:has|have) (?:now )?been (?:successfully )?|(?:we have|we|you have) |(?:status:?|is now) )cancell?ed"
+                    + "|\\b(?:wurde|haben|ist)(?: [^\\s.,]+){0,6} storniert(?! werden)");
+    private static final Pattern REFERENCE =
+            compile("(?:\\b(?:booking|reservation|confirmation|order|invoice|reference|ref|pnr)\\b"
+                    + "|\\b(?:buchung|reservierung|bestell|bestätigung|auftrag|rechnung|referenz)\\p{L}{0,10})"
+                    + "(?:[.-]?\\h?(?:number|no|nr|reference|ref|code|id|nummer|is|lautet)\\b){0,2}[\\s\\h:#.]{1,10}"
+                    + "(?-i:((?=[A-Z-]{0,12}\\d)[A-Z\\d][A-Z\\d-]{2,28}[A-Z\\d]|[A-Z]{6}))(?![\\p{L}\\d]|[.,/]\\d)");
+    private static final String DATE =
+            "(\\d{4}-\\d\\d-\\d\\d|\\d\\d?\\.\\d\\d?\\.\\d{4}|\\d\\d?(?:st|nd|rd|th|\\.)? \\p{L}{3,9}\\.?,? \\d{4}|\\p{L}{3,9}\\.? \\d\\d?(?:st|nd|rd|th)?,? \\d{4})";
+    private static final String BEFORE_DATE = "(?: date| on| am)?[\\s\\h:|]{1,20}(?:\\p{L}{2,10}\\.?,? (?:den )?)??";
+    private static final List<Pattern> FIRST_DAYS = List.of(
+            compile("\\b(?:arrival|arriv(?:e|ing)|check[ -]?in|anreise(?:tag|datum)?|ankunft|pick[ -]?up|abholung)"
+                    + BEFORE_DATE + DATE),
+            compile(
+                    "\\b(?:depart(?:ure|s|ing)|outbound|travel date|date of (?:travel|journey)|abfahrt|abflug|hinfahrt|hinflug|reise(?:tag|datum))"
+                            + BEFORE_DATE + DATE),
+            compile(
+                    "(?<!(?:booked|paid|issued|ordered|placed|due|gebucht|bezahlt|bestellt) )\\b(?:on|from|am|vom) (?:\\p{L}{2,10}\\.?,? )??"
+                            + DATE));
+    private static final String NAME = "(?-i:\\p{Lu}[\\p{L}’'-]+(?: \\p{Lu}[\\p{L}’'-]+){0,2})";
+    private static final String LODGING =
+            "(?:hotel|hostel|pension|guest ?house|gästehaus|gasthof|ryokan|resort|motel|inn|lodge|apartments?)";
+    private static final Pattern VENUE = compile("\\b(?:at|im|in der|ins|to|für das) (?:the )?((?=\\p{Lu})(?:" + NAME
+            + " )?" + LODGING + "\\b(?: " + NAME + ")?)");
+    private static final Pattern DESTINATION = compile("(?:\\b(?:to|nach)|→) (" + NAME + ")");
+    private static final Pattern POSTAL_TOWN = compile("(?:^|,|\\n) ?\\d{4,5}(?:-\\d{3})? (" + NAME + ")");
+    private static final Pattern ORDER = compile("\\border\\b|bestell");
+    private static final Pattern BOOKING = compile("\\b(?:booking|reservation|buchung|reservierung)");
+    private static final Pattern STAY =
+            compile("(?s)\\b(?:check[ -]?out|anreise|\\d nights?|\\d nächte)\\b|\\barrival\\b.{1,200}\\bdeparture\\b");
+    private static final Map<PurchaseKind, Pattern> KINDS = new EnumMap<>(Map.of(
+            PurchaseKind.HOTEL,
+                    compile(
+                            "\\b(?:" + LODGING
+                                    + "|accommodation|your stay|(?:double|single|twin) room|airbnb)\\b|unterkunft|übernachtung|zimmer\\b|ferienwohnung|hotel(?:buchung|rechnung|reservierung)"),
+            PurchaseKind.FLIGHT,
+                    compile(
+                            "\\b(?:flights?|air(?:lines?|ways)|flug|flüge|(?:hin|rück|ab)flug|flug(?:ticket|buchung|nummer))\\b"),
+            PurchaseKind.TRAIN,
+                    compile("\\b(?:train|rail|railways?|zug|bahn|(?:zug|bahn)(?:ticket|fahrt|fahrkarte))\\b"),
+            PurchaseKind.BUS, compile("\\b(?:bus|coach ticket|fernbus|flixbus|bus(?:ticket|fahrt))\\b"),
+            PurchaseKind.CAR, compile("\\b(?:(?:rental|hire) car|car (?:rental|hire)|mietwagen|autovermietung)"),
+            PurchaseKind.EVENT,
+                    compile("\\b(?:concert|festival|theatre|theater|konzert|veranstaltung|eintrittskarte)")));
+
+    private static Pattern compile(String expression) {
+        return Pattern.compile("(?iU)" + expression);
+    }
+
+    /** Finds what was paid. An advert or an offer has no such total, and neither has a text that names no transaction. */
+    public Optional<Price> findTotal() {
+        boolean isPurchase = TRANSACTION.matcher(subject + "\n" + body).find()
+                && !NO_PURCHASE.matcher(subject).find()
+                && (!ADVERT.matcher(body).find() || !findReference().isEmpty());
+        return isPurchase ? LabelledTotal.find(body) : Optional.empty();
+    }
+
+    /** Whether it says that something has been cancelled, and not only that it could be. */
+    public boolean isCancellation() {
+        return CANCELLED_SUBJECT.matcher(subject).find()
+                || CANCELLED_BODY
+                        .matcher(body)
+                        .results()
+                        .anyMatch(found -> !body.substring(Math.max(0, found.start() - 60), found.start())
+                                .matches("(?isU).*\\b(?:if|once|when|unless|falls|wenn|sobald)\\b[^.]*"));
+    }
+
+    /** Finds the first number of a booking or order. */
+    public String findReference() {
+        return findGroups(REFERENCE, subject + "\n" + body)
+                .filter(code -> !code.matches("\\d{4}-\\d\\d-\\d\\d|(?:19|20)\\d\\d|NUMBER|NUMMER|STATUS|AMOUNT"))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the kind that the heading names, or else the first that the text does. Goods are ordered and have no day. */
+    public PurchaseKind findKind() {
+        String text = subject + "\n" + sender + "\n" + body;
+        PurchaseKind kind = PurchaseKind.ORDER;
+        int earliest = text.length();
+        for (Map.Entry<PurchaseKind, Pattern> words : KINDS.entrySet()) {
+            Matcher word = words.getValue().matcher(text);
+            if (word.find() && word.start() < earliest) {
+                earliest = word.start();
+                kind = words.getKey();
+            }
+        }
+        if (kind == PurchaseKind.ORDER) {
+            boolean isStay = STAY.matcher(text).find()
+                    && findFirstDay(PurchaseKind.HOTEL).isPresent();
+            kind = isStay ? PurchaseKind.HOTEL : PurchaseKind.BOOKING;
+        }
+        boolean isInHeading = earliest < subject.length() + 1 + sender.length();
+        boolean hasDay = kind != PurchaseKind.BOOKING && findFirstDay(kind).isPresent();
+        boolean isOrder = isInHeading
+                ? !hasDay && ORDER.matcher(subject).find()
+                : ORDER.matcher(text).region(0, earliest).find()
+                        || (!hasDay && !BOOKING.matcher(text).find());
+        return isOrder ? PurchaseKind.ORDER : kind;
+    }
+
+    /** Finds the day of arrival at a hotel, or that on which a journey or event begins. */
+    public Optional<LocalDate> findFirstDay(PurchaseKind kind) {
+        var dates = new Dates(LocalDate.EPOCH, ZoneOffset.UTC);
+        return FIRST_DAYS.stream()
+                .filter(label -> kind != PurchaseKind.ORDER && !label.equals(FIRST_DAYS.get(kind.isJourney() ? 0 : 1)))
+                .flatMap(label -> findGroups(label, body))
+                .flatMap(date -> dates.parse(Tokens.fold(date).replaceAll("[.,]+ ", " ")).stream())
+                .map(Dates.Days::first)
+                .findFirst();
+    }
+
+    /** Names what was bought: a hotel by its own name, and all else by the sender and the subject. */
+    public String findName(PurchaseKind kind) {
+        if (kind != PurchaseKind.HOTEL) {
+            return sender.isEmpty() || subject.contains(sender) ? subject : sender + ": " + subject;
+        }
+        return findGroups(VENUE, subject + "\n" + body)
+                .filter(name -> name.contains(" ") && !name.matches("(?i)guest house"))
+                .findFirst()
+                .orElse(sender.isEmpty() ? subject : sender);
+    }
+
+    /** Lists the words that may name the town of a booking, the most likely first. */
+    public List<String> listTowns(PurchaseKind kind) {
+        String text = subject + "\n" + body;
+        if (kind == PurchaseKind.ORDER || kind.isJourney()) {
+            return kind.isJourney() ? findGroups(DESTINATION, text).toList() : List.of();
+        }
+        Pattern afterName = compile(Pattern.quote(findName(kind)) + "(?:,| in| \\() ?(" + NAME + ")");
+        Pattern afterWord = compile(
+                "\\b(?:stay|room|hotel|aufenthalt|zimmer|unterkunft|pick[ -]?up|car|mietwagen) in (" + NAME + ")");
+        return Stream.of(afterName, afterWord, POSTAL_TOWN)
+                .flatMap(form -> findGroups(form, text))
+                .toList();
+    }
+
+    /** Returns the words that may name the goods of an order. If it has other prices, the total is not theirs alone. */
+    public String findGoods(PurchaseKind kind) {
+        return kind == PurchaseKind.ORDER && LabelledTotal.listAmounts(body).size() == 1
+                ? body.substring(0, LabelledTotal.findEnd(body))
+                : "";
+    }
+
+    private static Stream<String> findGroups(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(found -> found.group(1));
+    }
+}
