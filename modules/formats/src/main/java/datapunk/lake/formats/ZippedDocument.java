@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Tells an office document or a program from an archive of files. All of them are zips. */
+/** Tells an office document, a program or a Wallet pass from an archive of files. All of them are zips. */
 public final class ZippedDocument {
     /** How far a zip is read ahead, which is as far as for a workbook. */
     private static final int MAX_BYTES = 20_000_000;
@@ -27,6 +28,10 @@ public final class ZippedDocument {
     private static final Pattern TEXT_PART = Pattern.compile(
             "(word|xl|xl/worksheets|ppt/(slides|notesSlides|comments))/[^/]+\\.xml|(content|styles)\\.xml|.*\\.x?html");
     private static final Pattern TEXT = Pattern.compile(">\\s*+[^<]");
+
+    private static final Pattern PASS_PART = Pattern.compile(
+            "(pass|manifest|personalization)\\.json|signature|[^/]+\\.lproj/.*"
+                    + "|(icon|logo|strip|background|thumbnail|footer|artwork|secondaryLogo|personalizationLogo)(@\\dx)?\\.png");
 
     private record Part(String name, long size, ContentHead head) {}
 
@@ -50,10 +55,32 @@ public final class ZippedDocument {
     static boolean isReadWhole(String path, long size, ContentHead head, ContentVisitor visitor) {
         Predicate<Part> isRemoved =
                 part -> hasText(part) && visitor.isRemovedDocument(part.name(), part.size(), part.head());
+        if (isPass(path, head)) {
+            return findPart(
+                            head,
+                            part -> part.name().equals("pass.json")
+                                    && visitor.isRemovedDocument(part.name(), part.size(), part.head()))
+                    .isEmpty();
+        }
         return UnreadContent.startsWithOfficePart(head)
                 || (matches(head)
                         && (visitor.isRemovedDocument(path, size, head)
                                 || findPart(head, isRemoved).isEmpty()));
+    }
+
+    /** Whether a content is a Wallet pass: by its name, or because it has {@code pass.json} and only the parts of a pass. */
+    public static boolean isPass(String path, ContentHead head) {
+        if (!head.latin1(2).equals("PK")) {
+            return false;
+        }
+        return path.toLowerCase(Locale.ROOT).endsWith(".pkpass")
+                || (PASS_PART.matcher(UnreadContent.readEntryName(head, 0)).matches()
+                        && findPart(head, part -> part.name().equals("pass.json"))
+                                .isPresent()
+                        && findPart(
+                                        head,
+                                        part -> !PASS_PART.matcher(part.name()).matches())
+                                .isEmpty());
     }
 
     private static boolean startsWithPossiblePart(ContentHead head) {

@@ -20,6 +20,9 @@ public final class ElementNames {
     /** How many of the purchases belong to money. The others are from Google. */
     public static final String ORDERS = "#orders";
 
+    /** Followed by the code of a kind: how many of these items were read from emails, and go with them. */
+    public static final String FROM_EMAILS = "#mail:";
+
     /** Followed by a hash of its header: a table that was read as a bank statement. */
     public static final String STATEMENT_LAYOUT = "#layout:";
     /** Followed by the proposed columns, a line break and a path: a table that may be a bank statement. */
@@ -40,6 +43,7 @@ public final class ElementNames {
     public static boolean isReserved(String name) {
         return name.startsWith(PLACES)
                 || name.equals(ORDERS)
+                || name.startsWith(FROM_EMAILS)
                 || name.startsWith(STATEMENT_LAYOUT)
                 || name.startsWith(POSSIBLE_STATEMENT)
                 || name.startsWith(DECLARED)

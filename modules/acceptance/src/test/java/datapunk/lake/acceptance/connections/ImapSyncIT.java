@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,6 +98,27 @@ class ImapSyncIT {
         assertEquals(
                 "INBOX messages=2500 recent=2500 unseen=2500",
                 server.administer("mailbox", "status", "-u", box.user(), "messages recent unseen", "INBOX"));
+    }
+
+    @Test
+    void rereadingFindsTheBookingsOfEmailsThatAnOlderReaderHasSynced() throws IOException {
+        var box = open("traveller");
+        byte[] email = Files.readAllBytes(Path.of("../formats/src/test/resources/samples/eml.booking.eml"));
+        server.deliver(box.user(), "INBOX", email, SyncedMailbox.RECEIVED);
+        String id = box.listImports(connect(box.describe())).getFirst();
+        assertEquals(
+                1, client.get("shapes?kind=booking").getJsonArray("features").size());
+
+        // What an older reader has left: the email alone, and no choice against bookings.
+        lake.client.remove("bookings", Optional.of(id));
+        lake.database().execute("""
+                update import set without = '{}' where id = '%1$s';
+                update reading set reader_version = 7, without = '{}'
+                where id in (select reading_id from import_file where import_id = '%1$s')""".formatted(id));
+        assertTrue(lake.client.rereadable().encode().contains(id));
+        lake.awaitEnd(lake.client.reread(id, false, List.of()));
+        assertEquals(
+                1, client.get("shapes?kind=booking").getJsonArray("features").size());
     }
 
     @Test

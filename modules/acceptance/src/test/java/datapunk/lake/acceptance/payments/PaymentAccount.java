@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,13 +61,14 @@ public record PaymentAccount(LakeUnderTest lake, String secret) {
 
     /** Returns the same account with a new key for these kinds of data. */
     public PaymentAccount createKey(List<String> kinds) {
-        String body = JsonObject.of("name", "Assistant", "kinds", kinds).encode();
+        String body = JsonObject.of("name", "Assistant " + UUID.randomUUID(), "kinds", kinds)
+                .encode();
         return new PaymentAccount(
                 lake, json(201, send("POST", "/api/keys", body)).getString("key"));
     }
 
     /** Calls an MCP tool, and returns its whole result. */
-    JsonObject callTool(String name, String arguments) {
+    public JsonObject callTool(String name, String arguments) {
         String message = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'%s','arguments':%s}}"
                 .formatted(name, arguments);
         return json(200, send("POST", "/mcp", message)).getJsonObject("result");

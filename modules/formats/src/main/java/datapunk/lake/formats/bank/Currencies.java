@@ -73,6 +73,15 @@ final class Currencies {
         return DECIMALS.containsKey(upper) ? Optional.of(upper) : Optional.ofNullable(SYMBOLS.get(upper));
     }
 
+    /** Returns the most common currency of a shared symbol, and reports that. */
+    static Optional<String> assume(String symbol, Sink sink) {
+        Optional<String> assumed = Optional.ofNullable(SHARED_SYMBOLS.get(symbol.toUpperCase(Locale.ROOT)))
+                .filter(code -> !code.equals(UNKNOWN));
+        assumed.ifPresent(
+                code -> sink.assumed("Several currencies have the symbol " + symbol + "; assumed " + code + "."));
+        return assumed;
+    }
+
     static boolean isCurrency(String text) {
         return find(text).isPresent() || SHARED_SYMBOLS.containsKey(text.toUpperCase(Locale.ROOT));
     }

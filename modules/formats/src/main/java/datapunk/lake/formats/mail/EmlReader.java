@@ -22,7 +22,8 @@ public final class EmlReader implements FormatReader {
         return new FormatDescription(
                 "Individual emails (eml, emlx)",
                 "saved from Thunderbird, Apple Mail, Outlook or Gmail",
-                "the email with sender, recipients, text and attachment names",
+                "the email with sender, recipients, text and attachment names; bookings and orders in its markup"
+                        + " and Wallet passes",
                 "transport headers; attachments stay in their files");
     }
 
@@ -36,10 +37,10 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 7 has the corrections of version 7 of mbox. */
+    /** Version 8 has the corrections of version 8 of mbox. */
     @Override
     public int version() {
-        return 7;
+        return 8;
     }
 
     @Override

@@ -59,6 +59,7 @@ final class MailDate {
     private static final int SENDER = 5;
 
     private static final int MOST_WORDS = 9;
+    private static final int MAX_OFFSET = 18 * 60;
 
     private int year = -1;
     private int month;
@@ -117,6 +118,11 @@ final class MailDate {
     /** Whether its offset is known. If not, {@link #instant} is the time on the sender's clock as if it were UTC. */
     boolean hasZone() {
         return hasZone;
+    }
+
+    /** The offset that it states, or else UTC. */
+    ZoneOffset getOffset() {
+        return ZoneOffset.ofTotalSeconds(Math.clamp(offset, -MAX_OFFSET, MAX_OFFSET) * 60);
     }
 
     /** The name of a zone that RFC 5322 does not define, or empty. */

@@ -1,8 +1,12 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.text.HtmlText;
+import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.model.hash.Sha256;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
 
 /** One part of a message that is no container: a text, of which the beginning is kept, or a file, which is only measured. */
 final class MailPart {
@@ -13,6 +17,7 @@ final class MailPart {
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private final boolean isBase64;
     private final Sha256 sha256 = new Sha256();
+    private int passRoom;
     private long size;
     private int padding;
     private long start = -1;
@@ -31,12 +36,37 @@ final class MailPart {
         this.isBase64 = headers.value("Content-Transfer-Encoding").equals("base64");
     }
 
+    /** Keeps up to so many bytes of a file if it is a Wallet pass, or a bundle of them. */
+    void keepIfPass(int room) {
+        boolean isPass = !isText()
+                && (type.contains("pkpass")
+                        || (!type.startsWith("image/")
+                                && fileName().toLowerCase(Locale.ROOT).matches(".*\\.pkpass(es)?")));
+        passRoom = isPass ? Math.max(room, 1) : 0;
+    }
+
+    /** Returns its bytes if it is a Wallet pass. */
+    Optional<byte[]> findPass() {
+        return passRoom == 0
+                ? Optional.empty()
+                : Optional.of(TextDecoder.undo(headers.value("Content-Transfer-Encoding"), kept.toByteArray()));
+    }
+
+    /** Returns its HTML if that may have schema.org markup. */
+    Optional<String> findMarkup() {
+        boolean isPossible = isText()
+                && isHtml()
+                && MarkupHints.existIn(
+                        kept.toString(StandardCharsets.ISO_8859_1), headers.value("Content-Transfer-Encoding"));
+        return isPossible ? Optional.of(headers.decode(kept.toByteArray())) : Optional.empty();
+    }
+
     /** Adds the line here. */
     void add(MailLines lines) {
         int length = lines.to() - lines.from();
         start = start < 0 ? lines.position() : start;
         end = lines.position() + length;
-        if (kept.size() < most) {
+        if (kept.size() < Math.max(most, passRoom)) {
             kept.write(lines.bytes(), lines.from(), length);
             if (lines.isLineEnded()) {
                 kept.write('\n');

@@ -2,9 +2,13 @@ package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.booking.EmailBookings;
 import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.time.ZonelessTimes;
+import datapunk.lake.model.ItemRecord;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** Passes on the mails of one content, and says what is wrong with it. */
@@ -13,6 +17,7 @@ final class Mails {
     private final TextDecoder decoder;
     private final ZonelessTimes times;
     private final MessageKeys keys = new MessageKeys();
+    private final EmailBookings bookings;
     private long found;
     private long within;
 
@@ -20,6 +25,7 @@ final class Mails {
         this.sink = sink;
         this.decoder = new TextDecoder(options, sink);
         this.times = new ZonelessTimes(options, sink);
+        this.bookings = new EmailBookings(times, sink);
     }
 
     /** Reads the mail that begins with the next line. */
@@ -29,13 +35,31 @@ final class Mails {
 
     /** Adds the next mail. @param separated when its separator says it was sent */
     void add(Message message, OptionalLong separated) {
-        MessageItem.add(message, separated, times, keys, sink);
+        addBookings(message, MessageItem.add(message, separated, times, keys, sink));
         found++;
         within += message.mailsWithin();
         if (message.isCut()) {
             sink.partial("The file is truncated in the email at byte " + message.position()
                     + ". The remaining part of that email was kept.");
         }
+    }
+
+    private void addBookings(Message message, ItemRecord item) {
+        List<String> html = new ArrayList<>();
+        List<byte[]> passes = new ArrayList<>();
+        for (MailPart part : message.parts()) {
+            part.findMarkup().ifPresent(html::add);
+            part.findPass().ifPresent(passes::add);
+        }
+        Headers headers = message.headers();
+        if ((html.isEmpty() && passes.isEmpty()) || MessageItem.isSpam(headers)) {
+            return;
+        }
+        String sender = Addresses.parse(headers.first("From"), decoder).stream()
+                .findFirst()
+                .orElse("");
+        bookings.add(
+                new EmailBookings.Email(item, MailDate.of(headers.first("Date")).getOffset(), sender, html, passes));
     }
 
     /** To be called after the last mail. */

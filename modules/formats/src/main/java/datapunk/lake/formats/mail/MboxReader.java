@@ -25,17 +25,18 @@ public final class MboxReader implements FormatReader {
                 "Mail (mbox)",
                 "Google Takeout, “Mail”; Thunderbird, Apple Mail and most other mail programs",
                 "all emails with sender, recipients, labels, up to 100,000 characters of text, and"
-                        + " attachment names",
+                        + " attachment names; bookings and orders in their markup and Wallet passes",
                 "transport headers; attachments stay in their files");
     }
 
     /**
      * Version 4 replaces a date in the future, and keeps different emails with the same ID and time apart. Version 5
      * reads nested comments in addresses. Version 6 adds checksums, and version 7 the files in winmail.dat.
+     * Version 8 adds bookings and orders.
      */
     @Override
     public int version() {
-        return 7;
+        return 8;
     }
 
     @Override

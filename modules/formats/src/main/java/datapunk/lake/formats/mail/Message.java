@@ -1,5 +1,6 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.booking.PassReader;
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,6 +53,9 @@ final class Message {
     private int alternatives;
     /** Bytes of texts that may still be kept. */
     private int room = MOST_BYTES;
+
+    /** The same for Wallet passes, as they are encoded. */
+    private int passRoom = PassReader.MAX_BYTES;
 
     private long headerBytes;
     private boolean tooComplex;
@@ -185,9 +189,14 @@ final class Message {
         boolean words = html || type.equals("text/plain") || type.indexOf('/') < 0;
         boolean file = partHeaders.value("Content-Disposition").equals("attachment")
                 || !parts.isEmpty() && !partHeaders.fileName().isEmpty();
-        room -= parts.isEmpty() ? 0 : parts.getLast().kept();
+        if (!parts.isEmpty()) {
+            MailPart last = parts.getLast();
+            room -= last.isText() ? last.kept() : 0;
+            passRoom -= last.isText() ? 0 : last.kept();
+        }
         int most = words && !file ? Math.max(0, room) : -1;
         var part = new MailPart(partHeaders, words && !html ? "text/plain" : type, most, within);
+        part.keepIfPass(passRoom);
         parts.add(part);
         return part;
     }

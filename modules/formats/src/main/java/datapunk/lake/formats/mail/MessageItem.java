@@ -59,8 +59,8 @@ final class MessageItem {
 
     private MessageItem() {}
 
-    /** Sends the item of a mail, and counts what the source has. @param separated when its separator says it was sent */
-    static void add(Message message, OptionalLong separated, ZonelessTimes times, MessageKeys keys, Sink sink) {
+    /** Sends and returns the item of a mail, and counts what the source has. @param separated when its separator says it was sent */
+    static ItemRecord add(Message message, OptionalLong separated, ZonelessTimes times, MessageKeys keys, Sink sink) {
         Headers headers = message.headers();
         String id = headers.first(MESSAGE_ID);
         sink.count("messages");
@@ -86,13 +86,23 @@ final class MessageItem {
         if (key.hashes().isPresent()) {
             attributes.putJson(ContentHashes.ATTRIBUTE, key.hashes().get().toJson());
         }
-        sink.record(item.key(key.current())
+        ItemRecord record = item.key(key.current())
                 .at(time)
                 .title(subject)
                 .body(text)
                 .people(people(headers))
                 .attributes(attributes(message, attributes))
-                .build());
+                .build();
+        sink.record(record);
+        return record;
+    }
+
+    /** Whether an email has the label that Gmail, Outlook's files and connections give to spam. */
+    static boolean isSpam(Headers headers) {
+        return headers.all().stream()
+                .filter(header -> header.name().equalsIgnoreCase(GMAIL_LABELS))
+                .anyMatch(header ->
+                        List.of(headers.text(header).split("\\s*,\\s*")).contains("Spam"));
     }
 
     /**

@@ -9,6 +9,7 @@ import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.activity.TimeZones;
 import datapunk.lake.formats.activity.WrittenTime;
+import datapunk.lake.formats.bank.StatedPrice;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.time.ZonelessTimes;
@@ -43,10 +44,10 @@ public final class GooglePayReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 applies the time zone of a row. */
+    /** Version 2 applies the time zone of a row, and version 3 adds the amount, the currency and the reference. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -82,6 +83,10 @@ public final class GooglePayReader implements FormatReader {
                 if (i != what && !table.get(i).isEmpty()) {
                     attributes.put(table.columns().get(i), table.get(i));
                 }
+            }
+            StatedPrice.parse(table.get(table.column("Amount")), "", sink).ifPresent(price -> price.addTo(attributes));
+            if (!table.get(id).isEmpty()) {
+                attributes.put("reference", table.get(id));
             }
             sink.record(ItemRecord.of(FEED, ObservationKind.PURCHASE, table.position())
                     .at(when)

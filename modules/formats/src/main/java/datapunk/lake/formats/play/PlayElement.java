@@ -1,6 +1,7 @@
 package datapunk.lake.formats.play;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.bank.StatedPrice;
 import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
 import datapunk.lake.formats.json.JsonOutline;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -66,21 +69,44 @@ enum PlayElement {
                 sink.reject(element.rejectReason().orElse("kind-unknown"), "", element.position(), element.fragment());
             } else {
                 sink.count(kind.get().count);
-                sink.record(kind.get().item(element.tree().get(kind.get().member), element.position()));
+                sink.record(kind.get().item(element.tree().get(kind.get().member), element.position(), sink));
             }
         }
         elements.damage().ifPresent(sink::partial);
     }
 
-    private ItemRecord item(JsonTree stated, long position) {
+    private ItemRecord item(JsonTree stated, long position, Sink sink) {
         String title = title(stated);
         return ItemRecord.of(FEED, kind, position)
                 .at(time(stated))
                 .key(key(stated, title))
                 .title(title)
                 .body(this == REVIEW ? review(stated) : "")
-                .attributes(JsonTreeWriter.toText(stated))
+                .attributes(JsonTreeWriter.toText(addPrice(stated, sink)))
                 .build();
+    }
+
+    /** Adds the attributes that all purchases have. */
+    private JsonTree addPrice(JsonTree stated, Sink sink) {
+        if (kind != ObservationKind.PURCHASE) {
+            return stated;
+        }
+        Map<String, String> fields = new LinkedHashMap<>();
+        stated.firstOf("totalPrice", "invoicePrice")
+                .text()
+                .flatMap(text -> StatedPrice.parse(text, "", sink))
+                .ifPresent(price -> {
+                    fields.put("amount", price.amount());
+                    fields.put("currency", price.currency());
+                });
+        stated.get("orderId").text().ifPresent(id -> fields.put("reference", id));
+        JsonTree tree = stated;
+        for (var field : fields.entrySet()) {
+            if (tree instanceof JsonTree.ObjectNode object && !field.getValue().isEmpty()) {
+                tree = object.with(field.getKey(), new JsonTree.TextNode(field.getValue()));
+            }
+        }
+        return tree;
     }
 
     /** An app that came with a device may have been installed in 1970, which means that nobody knows. */

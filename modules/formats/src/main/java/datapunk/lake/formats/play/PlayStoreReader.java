@@ -30,6 +30,12 @@ public final class PlayStoreReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 adds the amount, the currency and the reference of a purchase. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
         return PlayElement.of(JsonOutline.of(head))

@@ -23,6 +23,7 @@ import datapunk.lake.model.PlayKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.kind.EmailRecords;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.kind.Medium;
 import datapunk.lake.model.kind.PlaceRecords;
@@ -107,7 +108,14 @@ final class ContentSink implements Sink {
         if (selected == ObservationKind.PURCHASE) {
             count(ElementNames.ORDERS);
         }
-        boolean leftOut = !without.isEmpty() && (without.contains(selected) || isUnwantedPlay(record));
+        boolean isFromEmail = record instanceof ItemRecord item && EmailRecords.include(item.feed());
+        if (isFromEmail) {
+            count(ElementNames.FROM_EMAILS + selected.code());
+        }
+        boolean leftOut = !without.isEmpty()
+                && (without.contains(selected)
+                        || (isFromEmail && without.contains(ObservationKind.MESSAGE))
+                        || isUnwantedPlay(record));
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {
             skippedObservations.add(record);

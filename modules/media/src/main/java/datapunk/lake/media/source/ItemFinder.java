@@ -19,6 +19,7 @@ import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.export.ExportLayout;
+import datapunk.lake.model.kind.EmailRecords;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -127,7 +128,7 @@ public final class ItemFinder {
 
         @Override
         public void record(SourceRecord record) {
-            if (record instanceof ItemRecord item) {
+            if (record instanceof ItemRecord item && !EmailRecords.include(item.feed())) {
                 boolean first = last == null;
                 end(item.position());
                 start = first && !format.equals("mbox") ? 0 : item.position();

@@ -30,6 +30,11 @@ public record HiddenItems(Connection connection, int shard, Stream stream) {
         run("hidden_count", days);
     }
 
+    /** Counts the items that are shown on these days. */
+    void count(Collection<Integer> days) throws SQLException {
+        run("hidden_count", days);
+    }
+
     private void run(String name, Collection<Integer> days) throws SQLException {
         Statements.inline(connection)
                 .update(sql(name), days.stream().mapToInt(Integer::intValue).toArray());

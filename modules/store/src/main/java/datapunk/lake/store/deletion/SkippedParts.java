@@ -33,6 +33,8 @@ final class SkippedParts {
             "evernote",
             "outlook-pst",
             "outlook-msg",
+            "pkpass",
+            "amazon-orders",
             ExportLayout.ORIGINALS);
 
     /** The counts of shortened texts, of Wi-Fi scans, of the settings of OwnTracks, and of entries that are no payments. */

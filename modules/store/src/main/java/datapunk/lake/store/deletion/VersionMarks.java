@@ -4,6 +4,7 @@ import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.day.BookingVersions;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,6 +25,9 @@ public record VersionMarks(Connection connection, int shard) {
 
     /** Marks those items of a reading that are versions of a marked one. Call it before they are stored. */
     public void inherit(UUID reading, List<Item> reported) throws SQLException {
+        inheritForBookings(reported.stream()
+                .filter(item -> BookingVersions.applyTo(item.kind()))
+                .toList());
         List<Item> items = findCandidates(
                 reported.stream().filter(item -> KINDS.contains(item.kind())).toList());
         if (items.isEmpty()) {
@@ -46,6 +50,27 @@ public record VersionMarks(Connection connection, int shard) {
                         items.stream()
                                 .map(item -> item.parent().orElse(item.id()))
                                 .toArray(UUID[]::new),
+                        items.stream()
+                                .map(item -> CleanJson.of(item.attributes()))
+                                .toArray(String[]::new));
+    }
+
+    /** A booking or an order also follows its email, which may have been marked before its markup was read. */
+    private void inheritForBookings(List<Item> items) throws SQLException {
+        if (items.isEmpty()) {
+            return;
+        }
+        statements()
+                .update(
+                        "booking_inherit",
+                        shard,
+                        items.stream().map(Item::id).toArray(UUID[]::new),
+                        items.stream().mapToLong(VersionMarks::findStream).toArray(),
+                        items.stream()
+                                .mapToLong(item -> item.span().start().orElse(Long.MIN_VALUE))
+                                .toArray(),
+                        items.stream().map(item -> item.kind().code()).toArray(String[]::new),
+                        items.stream().map(item -> item.feed().name()).toArray(String[]::new),
                         items.stream()
                                 .map(item -> CleanJson.of(item.attributes()))
                                 .toArray(String[]::new));

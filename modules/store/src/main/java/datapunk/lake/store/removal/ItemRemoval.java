@@ -18,6 +18,7 @@ import datapunk.lake.model.table.ItemTable;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
+import datapunk.lake.store.day.BookingVersions;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.HiddenItems;
 import datapunk.lake.store.day.ItemDays;
@@ -91,12 +92,14 @@ final class ItemRemoval {
         for (var days : changedDays(parts).entrySet()) {
             new HiddenItems(connection, shard, days.getKey()).hide(days.getValue());
         }
+        chooseBookings(parts);
     }
 
     private void show(List<Part> parts) throws SQLException {
         for (var days : changedDays(parts).entrySet()) {
             new HiddenItems(connection, shard, days.getKey()).show(days.getValue());
         }
+        chooseBookings(parts);
     }
 
     /** Deletes entries, each given with the IDs of its items. */
@@ -299,6 +302,11 @@ final class ItemRemoval {
                 found.addAll(Part.read(
                         statements, "replaced_parts", shard, part.stream().id(), part.id(), part.time()));
             }
+            for (Part part : Set.copyOf(found)) {
+                if (part.stream().kind() == ObservationKind.MESSAGE) {
+                    found.addAll(Part.read(statements, "email_parts", shard, part.time(), part.id(), deleted));
+                }
+            }
             List<Part> copies = documents.find(found);
             found.addAll(copies);
             for (Part part : found) {
@@ -371,6 +379,17 @@ final class ItemRemoval {
             new DayRemoval(days, new Supports(connection, shard, stream.id()))
                     .remove(remaining)
                     .forEach((reading, count) -> readings.merge(reading, count, Long::sum));
+        }
+        chooseBookings(parts);
+    }
+
+    /** Without an email's version of a booking or an order, that of another email counts. */
+    private void chooseBookings(List<Part> parts) throws SQLException {
+        for (ObservationKind kind :
+                parts.stream().map(part -> part.stream().kind()).distinct().toList()) {
+            if (BookingVersions.applyTo(kind)) {
+                new BookingVersions(connection, shard, change.builder()).choose(kind);
+            }
         }
     }
 

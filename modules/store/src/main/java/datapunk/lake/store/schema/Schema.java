@@ -114,7 +114,8 @@ public final class Schema {
             "V099_icloud_photos",
             "V100_checklist",
             "V101_payment_versions",
-            "V102_web_purchases");
+            "V102_web_purchases",
+            "V103_booking_versions");
 
     private Schema() {}
 

@@ -60,6 +60,8 @@ final class SourceCatalogue {
             entry("bank", "Bank statements", QUARTERLY),
             entry("paypal", "PayPal", QUARTERLY),
             entry("revolut", "Revolut", QUARTERLY),
+            entry("amazon", "Amazon", YEARLY),
+            entry("wallet", "Wallet passes", NEVER),
             entry("owntracks", "OwnTracks", NEVER),
             entry("overland", "Overland", NEVER),
             entry("dawarich", "Dawarich", NEVER),

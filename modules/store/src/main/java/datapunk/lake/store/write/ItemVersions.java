@@ -2,11 +2,13 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.model.Span;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.day.BookingVersions;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +30,14 @@ record ItemVersions(Connection connection, int shard, ChangeBuilder change) {
             return;
         }
         Locks.addition(connection, shard);
-        Locks.streams(connection, shard, days.keySet().stream().map(Stream::id).toList());
+        List<Long> streams = new ArrayList<>();
+        for (Stream stream : days.keySet()) {
+            streams.addAll(
+                    BookingVersions.applyTo(stream.kind())
+                            ? new BookingVersions(connection, shard, change).listStreams(stream.kind())
+                            : List.of(stream.id()));
+        }
+        Locks.streams(connection, shard, streams);
         for (var stream : days.entrySet()) {
             choose(stream.getKey(), stream.getValue());
         }
@@ -40,6 +49,10 @@ record ItemVersions(Connection connection, int shard, ChangeBuilder change) {
     }
 
     private void choose(Stream stream, Collection<Integer> days) throws SQLException {
+        if (BookingVersions.applyTo(stream.kind())) {
+            new BookingVersions(connection, shard, change).choose(stream.kind());
+            return;
+        }
         new Statements(connection, ItemVersions.class)
                 .query("versions_choose", shard, stream.id(), days.toArray(Integer[]::new))
                 .forEach(row -> {

@@ -1,7 +1,8 @@
 -- The first 4 MB of some items. Inserted: their query, whether texts are wanted, whether the user's stay is,
 -- and the condition for their rows in document_text.
 select i.n::int, i.stream, i.day, i.start, i.id,
-       coalesce(v.payload, md5(i.payload || nullif(concat(i.text_hashes, e.title, mail_millis(e.day), a.titles), ''))::uuid, i.payload),
+       coalesce(v.payload, md5(i.payload || nullif(concat(i.text_hashes, e.title, mail_millis(e.day), a.titles,
+                                                   i.attributes ->> 'cancelledBy'), ''))::uuid, i.payload),
        s.kind, s.feed,
        coalesce(i.attributes ?| array['allDay', 'floating', 'utcAssumed'], false),
        case when %2$s then coalesce(e.title, i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
@@ -36,7 +37,8 @@ select i.n::int, i.stream, i.day, i.start, i.id,
        end,
        coalesce(i.attributes ? 'attachments', false),
        case when s.kind = 'watch' then coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') end,
-       (s.feed = 'ics' and upper(i.attributes ->> 'STATUS') = 'CANCELLED') is true,
+       (s.feed = 'ics' and upper(i.attributes ->> 'STATUS') = 'CANCELLED'
+        or s.kind in ('booking', 'purchase') and i.attributes ->> 'status' = 'cancelled') is true,
        case when %2$s and s.kind in ('message', 'chat', 'call') and jsonb_typeof(i.attributes) = 'object' then
            array(select lower(key) || ':' || value
                  from jsonb_each_text(i.attributes)
@@ -54,6 +56,10 @@ select i.n::int, i.stream, i.day, i.start, i.id,
             when %2$s and s.kind = 'payment' then
            array(select key || ':' || (i.attributes ->> key)
                  from unnest('{amount,currency,status}'::text[]) key where i.attributes ->> key is not null)
+            when %2$s and s.kind in ('booking', 'purchase') then
+                array(select key || ':' || (i.attributes ->> key)
+                      from unnest('{bookingType,localStart,localEnd,reference,amount,currency}'::text[]) key
+                      where i.attributes ->> key is not null)
             when %2$s and is_about_places(s.kind, s.feed, i.attributes, i.body) then array['places:true']
             when %2$s and s.kind = 'document' and may_reveal_places(i.attributes, i.body) then array['positions:true']
             when %2$s and s.kind = 'web_visit' then array['background:' || is_background(s.feed, i.attributes, null)]

@@ -2,9 +2,9 @@
 with asked as (
     select ?::int as shard, ?::text as entry
 ), removed as (
-    select r.entry, coalesce(max(r.kind) filter (where r.kind in ('chat', 'call')), min(r.kind)) as kind,
+    select r.entry, coalesce(max(r.kind) filter (where r.kind in ('chat', 'call', 'message')), min(r.kind)) as kind,
            bool_or(r.conversation) as conversation, bool_and(r.deleted) as deleted, max(r.removed) as removed,
-           coalesce((array_agg(i.title order by r.kind in ('chat', 'call') desc, i.stated desc) filter (where i.title is not null))[1], '') as title
+           coalesce((array_agg(i.title order by r.kind in ('chat', 'call', 'message') desc, i.stated desc) filter (where i.title is not null))[1], '') as title
     from asked a
     join removed_item r on r.shard_key = a.shard and (a.entry is null or r.entry = a.entry)
     left join lateral (

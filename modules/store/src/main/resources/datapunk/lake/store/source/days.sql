@@ -21,4 +21,5 @@ cross join lateral (
                  where day between $2 and $3) as days
 ) d
 -- The time of an address book's card or of a device's settings says nothing about the source's use.
-where s.shard_key = $1 and s.kind not in ('contact', 'device_state')
+-- Neither does that of what an email has booked.
+where s.shard_key = $1 and s.kind not in ('contact', 'device_state') and not is_from_email(s.feed)

@@ -11,6 +11,11 @@ with counted as (
                    else (counts ->> k)::bigint end), 0)
                from unnest(q.kinds) k
                where k <> all (r.without) and (k <> 'activity_sample' or counts -> 'fix' is null))
+               -- The bookings and orders of emails go with these, and must be counted only once.
+               + (select coalesce(sum((r.elements ->> ('#mail:' || k))::bigint * case
+                             when 'message' = any (r.without) then -(k = any (q.kinds))::int
+                             else ('message' = any (q.kinds) and k <> all (q.kinds))::int end), 0)
+                  from unnest('{booking,purchase}'::text[]) k where k <> all (r.without))
                + coalesce(q.plays[array_position(q.play_readings, r.id)], 0)
                + case when 'media' = any (q.kinds) and 'media' = any (r.without)
                       then stored_albums(r.shard_key, r.id) else 0 end

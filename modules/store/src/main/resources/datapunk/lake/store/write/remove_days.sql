@@ -7,5 +7,6 @@ select s.stream, t.kind, s.day,
        t.feed, is_mixed_stream(t.kind, t.feed)
 from (select distinct shard_key, stream, day from support where shard_key = ? and reading_id = any (?)) s
 join stream t on t.shard_key = s.shard_key and t.id = s.stream
-    and array[selected_kind(t.kind, t.feed), case when is_mixed_stream(t.kind, t.feed) then 'place' end] && ?::text[]
+    and array[selected_kind(t.kind, t.feed), case when is_mixed_stream(t.kind, t.feed) then 'place' end,
+              case when is_from_email(t.feed) then 'message' end] && ?::text[]
 order by s.stream, s.day

@@ -1,0 +1,214 @@
+package datapunk.lake.acceptance.bookings;
+
+import static datapunk.lake.acceptance.bookings.BookingEmails.CANCELLATION;
+import static datapunk.lake.acceptance.bookings.BookingEmails.CHANGE;
+import static datapunk.lake.acceptance.bookings.BookingEmails.CONFIRMATION;
+import static datapunk.lake.acceptance.bookings.BookingEmails.SAMPLES;
+import static datapunk.lake.acceptance.bookings.BookingEmails.describe;
+import static datapunk.lake.acceptance.bookings.BookingEmails.listRecords;
+import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
+import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.MemberLake.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ExportedZip;
+import datapunk.lake.acceptance.support.LakeHttp;
+import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
+import datapunk.lake.bus.store.ItemId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The newest email about a booking counts, and its records go wherever it goes. */
+@Tag("smoke")
+@Tag("integrity")
+class BookingsIT {
+    private static final String OUT = "412 BRE – OPO 2024-05-04T10:10 ";
+    private static final String CONFIRMED =
+            OUT + "confirmed; 413 OPO – BRE 2024-05-07T14:00 confirmed; Extra bag confirmed";
+    private static final String MOVED =
+            OUT + "confirmed; NA 0413 OPO – BRE 2024-05-08T06:30 confirmed; Extra bag confirmed";
+    private static final String CANCELLED = MOVED.replace("confirmed", "cancelled");
+
+    @TempDir
+    private Path folder;
+
+    private LakeUnderTest lake;
+    private PaymentAccount user;
+
+    @BeforeEach
+    void start() {
+        lake = PackageLake.newAccount();
+        user = new PaymentAccount(lake, lake.key());
+    }
+
+    @AfterEach
+    void stop() {
+        lake.close();
+    }
+
+    private String load(String... emails) throws IOException {
+        return lake.loadWithoutSettling(writeMailbox(folder, emails)).getString("id");
+    }
+
+    private String findEmail(String subject) {
+        return computeId(listRecords(user, "message").stream()
+                .filter(email -> email.getString("title").equals(subject))
+                .findAny()
+                .orElseThrow());
+    }
+
+    private static String computeId(JsonObject shape) {
+        return new ItemId(shape.getInstant("start").toEpochMilli(), UUID.fromString(shape.getString("id"))).text();
+    }
+
+    private JsonObject change(String action, String id) {
+        String more = action.equals("delete") ? ",'originals':'keep'" : "";
+        return json(200, user.send("POST", "/api/items/" + action, "{'ids':['" + id + "']" + more + "}"));
+    }
+
+    @Test
+    void theNewestEmailWinsWhateverTheOrderAndUndoBringsBackTheOlder() throws IOException {
+        String cancellation = load(CANCELLATION);
+        assertEquals("Nordair cancelled; Nordair cancelled", describe(user));
+        String change = load(CHANGE);
+        load(CONFIRMATION);
+        assertEquals(CANCELLED, describe(user));
+        assertEquals(2, user.get("/api/summary").getJsonObject("features").getInteger("booking"));
+        lake.client.undo(cancellation);
+        assertEquals(MOVED, describe(user));
+        lake.client.undo(change);
+        assertEquals(CONFIRMED, describe(user));
+    }
+
+    @Test
+    void hidingOrDeletingAnEmailDoesTheSameToItsRecords() throws IOException {
+        load(CONFIRMATION, CHANGE, CANCELLATION);
+        String confirmation = listRecords(user, "booking").getFirst().getString("email");
+        assertEquals(findEmail("Confirmation"), confirmation);
+        String cancellation = findEmail("Cancellation");
+        change("hide", cancellation);
+        assertEquals(MOVED, describe(user));
+        assertEquals(List.of("message Cancellation"), list(user.get("/api/items/removed"), "items", "kind", "title"));
+        change("delete", findEmail("Change"));
+        assertEquals(CONFIRMED, describe(user));
+        change("restore", cancellation);
+        change("hide", confirmation);
+        load(CHANGE, CONFIRMATION);
+        assertEquals("Nordair cancelled; Nordair cancelled", describe(user));
+        change("restore", confirmation);
+        assertEquals(CONFIRMED.replace("confirmed", "cancelled"), describe(user));
+    }
+
+    @Test
+    void aHiddenBookingStaysHiddenInLaterEmails() throws IOException {
+        load(CONFIRMATION);
+        String flight = computeId(listRecords(user, "booking").getLast());
+        change("hide", flight);
+        load(CHANGE, CANCELLATION);
+        assertEquals(OUT + "cancelled; Extra bag cancelled", describe(user));
+        change("restore", flight);
+        assertEquals(CANCELLED, describe(user));
+    }
+
+    @Test
+    void emailsThatWereRemovedBeforeTheirMarkupWasReadGiveNothing() throws IOException {
+        Path mailbox = writeMailbox(folder, CONFIRMATION, CHANGE, CANCELLATION);
+        String id = lake.client.startImport(List.of(mailbox), List.of("bookings", "money"), Map.of());
+        lake.awaitEnd(id);
+        assertEquals("", describe(user));
+        String change = findEmail("Change");
+        change("hide", change);
+        change("delete", findEmail("Cancellation"));
+        lake.awaitEnd(lake.client.reread(id, false, List.of("bookings", "money")));
+        assertEquals(CONFIRMED, describe(user));
+        change("restore", change);
+        assertEquals(MOVED, describe(user));
+    }
+
+    @Test
+    void theyAreRemovedAndLeftOutWithMail() throws IOException {
+        String id = load(CONFIRMATION);
+        lake.client.remove("money", Optional.empty());
+        assertEquals(2, listRecords(user, "booking").size());
+        lake.client.remove("mail", Optional.empty());
+        assertEquals("", describe(user));
+        assertEquals(4, lake.awaitEnd(id).getInteger("rejected"));
+        id = lake.awaitEnd(lake.client.reread(id, false, List.of("money"))).getString("id");
+        assertEquals("", describe(user));
+        lake.awaitEnd(lake.client.reread(id, false, List.of("mail")));
+        assertEquals(CONFIRMED, describe(user));
+    }
+
+    @Test
+    void anExportKeepsVersionsAndMarks() throws Exception {
+        load(CONFIRMATION, CHANGE, CANCELLATION);
+        String change = findEmail("Change");
+        change("hide", change);
+        String shown = describe(user);
+        String csv =
+                user.send("GET", "/api/export?kind=bookings&format=csv", "").body();
+        assertTrue(csv.contains("flight,2024-05-07T14:00,,240.00,EUR,cancelled,KQ7M2P,Nordair"), csv);
+        Path zip = ExportedZip.download(lake, "", folder.resolve("export.zip")).file();
+        lake.switchToNewAccount();
+        user = new PaymentAccount(lake, lake.key());
+        new LakeHttp(lake)
+                .upload(new LakeHttp.Upload(zip), new LakeHttp.Upload(writeMailbox(folder, CONFIRMATION, CHANGE)));
+        assertEquals(shown, describe(user));
+        change("restore", change);
+        change("delete", findEmail("Cancellation"));
+        assertEquals(MOVED, describe(user));
+    }
+
+    @Test
+    void aPassIsOneBookingAndGivesWayToMarkup() throws IOException {
+        Path pass = SAMPLES.resolve("pkpass.pkpass");
+        String passed = "NA 412 BRE – OPO 2024-05-04T09:40 confirmed";
+        load("""
+                From: Nordair <booking@nordair.example>
+                Subject: Pass
+                Date: 3 May 2024 10:00:00 +0200
+                Content-Type: application/vnd.apple.pkpass
+                Content-Transfer-Encoding: base64
+
+                """ + Base64.getMimeEncoder().encodeToString(Files.readAllBytes(pass)) + "\n");
+        assertEquals(passed, describe(user));
+        String email = findEmail("Pass");
+        change("hide", email);
+        assertEquals("", describe(user));
+        change("restore", email);
+        lake.loadWithoutSettling(pass);
+        assertEquals(
+                JsonObject.of("booking", 1, "message", 1),
+                user.get("/api/summary").getJsonObject("features"));
+        load(CONFIRMATION);
+        assertEquals(CONFIRMED, describe(user));
+    }
+
+    @Test
+    void anItemOfAmazonIsOneAlsoIfItsRowChanges() throws IOException {
+        Path orders = SAMPLES.resolve("amazon-orders.csv");
+        lake.loadWithoutSettling(
+                orders,
+                Files.writeString(
+                        folder.resolve("older.csv"), Files.readString(orders).replace("Closed", "Authorized")));
+        assertEquals(
+                "4",
+                lake.database()
+                        .queryText("select count(*) from current_item where shard_key = " + lake.readAccountId()));
+    }
+}

@@ -1,0 +1,1 @@
+select id::bigint from editable_stream where shard_key = ? and kind = ?
