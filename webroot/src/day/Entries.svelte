@@ -27,6 +27,7 @@
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../words/format'
   import { playText, sessionText } from '../logic/listening'
+  import { describeOrder } from '../logic/orders'
   import { describeAmount } from '../logic/payments'
   import { personId } from '../logic/people'
   import { photosAmong } from '../logic/photos'
@@ -84,6 +85,7 @@
     const title = e.title || (family === 'note' && e.text ? flattenChecklists(e.text) : e.text) || w.entries.untitled[family]
     if (e.cancelled) return `${w.people.cancelled}: ${title}`
     if (e.payment) return `${describeAmount(e.payment)} · ${title}`
+    if (e.order) return [title, describeOrder(e.order)].filter(Boolean).join(' · ')
     if (family === 'mail' && e.person) return `${nameOf(e.person)}: ${title}`
     if (family === 'watch') return playText({ ...e, title })
     if (family === 'workout' && isWay && e.averageHeartRate) return w.entries.effort(e.averageHeartRate, e.energyKcal)

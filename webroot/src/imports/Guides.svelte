@@ -14,6 +14,8 @@
   import Music from '@lucide/svelte/icons/music'
   import NotebookText from '@lucide/svelte/icons/notebook-text'
   import Route from '@lucide/svelte/icons/route'
+  import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
+  import Ticket from '@lucide/svelte/icons/ticket'
   import Wallet from '@lucide/svelte/icons/wallet'
   import Rich from '../parts/Rich.svelte'
   import { router } from '../state/router.svelte'
@@ -27,7 +29,7 @@
     ...[g.whatsappAndroid, g.whatsappIphone, g.messenger, g.instagram, g.imessage, g.sms, g.telegram, g.googleChat].map((guide) => ({ icon: MessageCircle, ...guide })),
     { icon: Megaphone, ...g.x }, { icon: Megaphone, ...g.posts }, ...[g.spotify, g.listenbrainz, g.lastfm].map((guide) => ({ icon: Music, ...guide })), { icon: Film, ...g.netflix },
     ...[g.chrome, g.firefox, g.safari].map((guide) => ({ icon: Globe, ...guide })), ...[g.apple, g.samsung, g.fitbit].map((guide) => ({ icon: HeartPulse, ...guide })),
-    ...[g.bank, g.paypal, g.revolut].map((guide) => ({ icon: Wallet, ...guide })),
+    ...[g.bank, g.paypal, g.revolut].map((guide) => ({ icon: Wallet, ...guide })), { icon: ShoppingBag, ...g.amazon }, { icon: Ticket, ...g.wallet },
     { icon: Bike, ...g.strava }, { icon: Bike, ...g.garmin }, { icon: MapPin, ...g.polarsteps }, { icon: MapPin, ...g.swarm }, { icon: Route, ...g.owntracks },
     { icon: Route, ...g.dawarich }, { icon: Route, ...g.gpslogger }, { icon: Route, ...g.tracks },
   ]

@@ -17,7 +17,7 @@ const GUIDES: Record<string, Guide> = {
   photos: 'photos', mail: 'mail', outlook: 'outlook', evernote: 'evernote', whatsapp: 'whatsappAndroid', meta: 'messenger', imessage: 'imessage', sms: 'sms', telegram: 'telegram',
   x: 'x', facebook: 'posts', instagram: 'posts', spotify: 'spotify', listenbrainz: 'listenbrainz', lastfm: 'lastfm', netflix: 'netflix', firefox: 'firefox', safari: 'safari',
   fitbit: 'fitbit', strava: 'strava', polarsteps: 'polarsteps', swarm: 'swarm', owntracks: 'owntracks', dawarich: 'dawarich', tracks: 'tracks', appointments: 'takeout', contacts: 'takeout',
-  bank: 'bank', paypal: 'paypal', revolut: 'revolut',
+  bank: 'bank', paypal: 'paypal', revolut: 'revolut', amazon: 'amazon', wallet: 'wallet',
 }
 
 /** A year with fewer days than this has only stray records, such as a birthday or a photo with a wrong clock. */

@@ -33,6 +33,7 @@ const SOURCES: [RegExp, () => string][] = [
   [/^google.(records|semantic|timeline|settings)/, () => w.add.sources.timeline],
   [/^(gpx|kml|tcx|fit|geojson|nmea|csv)\b/, () => w.add.sources.tracks],
   [/^(ofx|camt|mt940|qif|bank-)/, () => feedName('bank')],
+  [/^amazon/, () => feedName('amazon')], [/^pkpass/, () => feedName('wallet')],
   [/^icloud/, () => feedName('icloud.photos')],
   [/keep/, () => w.entries.names.note], [/^netflix/, () => 'Netflix'], [/^lastfm/, () => 'Last.fm'], [/^x\b/, () => 'X'], [/^facebook/, () => 'Facebook'], [/^instagram/, () => 'Instagram'], [/^fitbit/, () => 'Fitbit'],
   [/chrome|activity|browser/, () => w.entries.names.web], [/youtube/, () => w.entries.names.watch],

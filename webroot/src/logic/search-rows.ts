@@ -2,6 +2,7 @@ import type { Hit } from '../api/search'
 import { w } from '../words'
 import { messageRoute } from './chats'
 import { isEntryKind, nameOf } from './entries'
+import { describeOrder } from './orders'
 import { describeAmount } from './payments'
 import { dayOf, longDay, words } from '../words/format'
 import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
@@ -89,7 +90,7 @@ export function destination({ id, kind, source, date, place_id: place }: Hit, li
 function keyOf(hit: Hit): string {
   if (hit.source === 'lake' && hit.kind === 'place') return `place:${hit.place_id}`
   if (hit.source === 'lake' && hit.kind === 'trip') return `trip:${hit.date}`
-  if (hit.source === 'lake' || hit.kind === 'media' || hit.payment || isChat(hit.kind) || !hit.date || !hit.title) return `id:${hit.id}`
+  if (hit.source === 'lake' || hit.kind === 'media' || hit.payment || hit.order || isChat(hit.kind) || !hit.date || !hit.title) return `id:${hit.id}`
   return JSON.stringify([hit.kind, hit.date, hit.title, ...(IDENTIFIED_BY_TITLE.includes(hit.kind) ? [] : [hit.person, hit.snippet])])
 }
 
@@ -125,7 +126,7 @@ export function rowOf(hit: Hit, life: Life | null | undefined): Row {
   return {
     key: keyOf(hit), kind: hit.kind, id: hit.id, to: ownPage(hit) ?? destination(hit, life), day: ownPage(hit) && destination(hit, life),
     title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
-    detail: [hit.cancelled && w.people.cancelled, hit.payment && describeAmount(hit.payment), person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
+    detail: [hit.cancelled && w.people.cancelled, hit.payment && describeAmount(hit.payment), hit.order && describeOrder(hit.order), person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     ...findDocument(hit),
     isGuess: hit.match === 'meaning',
     reason: reason === undefined ? undefined : unmarked(reason),

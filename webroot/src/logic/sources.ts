@@ -6,7 +6,7 @@ const BRANDS: Record<string, string> = {
   'google.chrome': 'Chrome', 'google.chrome.tabs': 'Chrome', 'google.fit': 'Google Fit', 'google.fit.quarter-hour': 'Google Fit', 'google.keep': 'Google Keep',
   'google.pay': 'Google Pay', 'google.places': 'Google Maps', 'google.play': 'Google Play', 'google.tasks': 'Google Tasks',
   'google.youtube': 'YouTube', 'google.youtube.comments': 'YouTube', 'apple.health': 'Apple Health', 'samsung.health': 'Samsung Health', 'samsung.health.series': 'Samsung Health',
-  dawarich: 'Dawarich', evernote: 'Evernote', outlook: 'Outlook', 'google.chat': 'Google Chat', 'google.voice': 'Google Voice',
+  amazon: 'Amazon', wallet: 'Wallet', dawarich: 'Dawarich', evernote: 'Evernote', outlook: 'Outlook', 'google.chat': 'Google Chat', 'google.voice': 'Google Voice',
   homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', paypal: 'PayPal', polarsteps: 'Polarsteps', revolut: 'Revolut', strava: 'Strava', swarm: 'Swarm',
   imessage: 'iMessage', instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
   spotify: 'Spotify', 'spotify.account': 'Spotify', lastfm: 'Last.fm', 'lastfm.minutes': 'Last.fm', listenbrainz: 'ListenBrainz', netflix: 'Netflix', 'netflix.history': 'Netflix',
@@ -26,4 +26,4 @@ export const liveName = (source: string): string | undefined => (source.startsWi
 
 /** What people call a source, by the name that /api/sources gives it. */
 export const sourceName = (source: string): string =>
-  liveName(source) ?? (/^google\.(records|semantic|timeline)/.test(source) ? w.sources['google.timeline'] : w.sources[source]) ?? BRANDS[source] ?? words(source)
+  liveName(source) ?? (/^google\.(records|semantic|timeline)/.test(source) ? w.sources['google.timeline'] : w.sources[source.startsWith('mail.') ? 'mail' : source]) ?? BRANDS[source] ?? words(source)

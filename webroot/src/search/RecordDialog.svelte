@@ -3,6 +3,7 @@
   import { type SearchRecord, searchRecord } from '../api/search'
   import { messageRoute } from '../logic/chats'
   import { dateTime, dayOf, longDay } from '../words/format'
+  import { describeOrder, formatBookedPeriod } from '../logic/orders'
   import { describeAmount } from '../logic/payments'
   import { similarTo } from '../logic/search-route'
   import { kindLabel, startsTrip } from '../logic/search-rows'
@@ -48,6 +49,7 @@
   {#if record}
     <p class="dim">{[kindLabel(record.kind), date ? longDay(dayOf(date)) : record.time && dateTime(record.time), record.source !== 'lake' && w.entries.toldBy(sourceName(record.source))].filter(Boolean).join(' · ')}</p>
     {#if record.payment}<p class="lead num">{describeAmount(record.payment)}</p>{/if}
+    {#if record.order}<p class="num">{[record.cancelled && w.people.cancelled, describeOrder(record.order), formatBookedPeriod(record.order)].filter(Boolean).join(' · ')}</p>{/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
     <div class="body" role="region" aria-labelledby={titleId} tabindex="0">
       {#if record.text && record.kind === 'note' && !router.route.quote}<div><NoteText text={record.text} /></div>

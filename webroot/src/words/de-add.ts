@@ -1,5 +1,6 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 import { archiveGuides } from './de-guides-archives'
+import { bookingGuides } from './de-bookings'
 import { paymentGuides } from './de-payments'
 import { translateNote } from './de-import-notes'
 
@@ -59,6 +60,7 @@ export const add: typeof import('./en-add').add = {
     },
     ...archiveGuides,
     ...paymentGuides,
+    ...bookingGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Öffne einen Chat und tippe auf ⋮ › Mehr › *Chat exportieren*.', 'Wähle *Medien hinzufügen* oder *Ohne Medien* und speichere die Datei.', 'Ziehe die ZIP- oder Textdatei hierher, ohne sie zu entpacken oder umzubenennen.'],

@@ -20,6 +20,7 @@ import { connections } from './de-connections'
 import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
+import { bookings } from './de-bookings'
 import { payments } from './de-payments'
 import { people } from './de-people'
 import { ask } from './de-ask'
@@ -407,6 +408,7 @@ export const de: Words = {
   chats,
   documents,
   payments,
+  bookings,
   placeNames,
   lifeEdits,
   answers,

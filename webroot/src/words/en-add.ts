@@ -1,5 +1,6 @@
 import { bytes, count, longDay, percentText, plural, roughly, words } from './format'
 import { archiveGuides } from './en-guides-archives'
+import { bookingGuides } from './en-bookings'
 import { paymentGuides } from './en-payments'
 
 const is = (n: number): string => (n === 1 ? 'is' : 'are')
@@ -52,6 +53,7 @@ export const add = {
     },
     ...archiveGuides,
     ...paymentGuides,
+    ...bookingGuides,
     whatsappAndroid: {
       name: 'WhatsApp, Android',
       steps: ['Open a chat and tap ⋮ › More › *Export chat*.', 'Choose *Include media* or *Without media* and save the file.', 'Drop the ZIP or text file here without extracting or renaming it.'],

@@ -20,6 +20,7 @@ import { connections } from './en-connections'
 import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
+import { bookings } from './en-bookings'
 import { payments } from './en-payments'
 import { people } from './en-people'
 import { ask } from './en-ask'
@@ -404,6 +405,7 @@ export const en = {
   chats,
   documents,
   payments,
+  bookings,
   placeNames,
   lifeEdits,
   answers,

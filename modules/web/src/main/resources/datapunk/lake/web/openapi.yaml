@@ -7888,6 +7888,7 @@ components:
         at: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: 'Longitude and latitude, WGS 84.'}
         inferredAt: {type: array, items: {type: number}, minItems: 2, maxItems: 2, description: Where the user was when a photo without a position was taken.}
         payment: {$ref: '#/components/schemas/PaymentAmount'}
+        order: {$ref: '#/components/schemas/OrderDetails'}
         file: {$ref: '#/components/schemas/PhotoFile'}
         distanceMeters: {type: number}
         movingSeconds: {type: number}
@@ -9837,6 +9838,7 @@ components:
         document: {$ref: '#/components/schemas/FoundDocument'}
         place_id: {type: string, description: 'The ID in `/api/places` of a derived place, or of the place of a note.'}
         payment: {$ref: '#/components/schemas/PaymentAmount'}
+        order: {$ref: '#/components/schemas/OrderDetails'}
     Quote:
       type: object
       description: A passage that fits a question. It need not answer it.
@@ -10599,6 +10601,18 @@ components:
         people: {type: array, items: {type: string}}
         links: {type: array, items: {type: string}}
         payment: {$ref: '#/components/schemas/PaymentAmount'}
+        order: {$ref: '#/components/schemas/OrderDetails'}
+        cancelled: {type: boolean, description: 'Present for a cancelled appointment, booking or order.'}
+    OrderDetails:
+      type: object
+      description: What a booking or a purchase states besides its title.
+      properties:
+        bookingType: {type: string, description: '`flight`, `train`, `bus`, `lodging`, `event`, `restaurant`, `car` or `other`. A purchase has none.'}
+        localStart: {type: string, description: 'As its sender wrote it, such as `2027-03-04T20:15`, or only a date.'}
+        localEnd: {type: string}
+        reference: {type: string, description: The number of the booking or order.}
+        amount: {type: string, description: An exact decimal without a sign.}
+        currency: {type: string, description: An ISO 4217 code.}
     PaymentAmount:
       type: object
       description: What was paid or received. Only payments have it.

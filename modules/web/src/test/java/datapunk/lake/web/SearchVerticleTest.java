@@ -51,6 +51,7 @@ class SearchVerticleTest {
                     "Maren",
                     new SearchHit.Where("Tokyo", "JP", ""),
                     Optional.empty(),
+                    Optional.empty(),
                     SearchHit.Match.BOTH,
                     false)),
             Optional.empty(),

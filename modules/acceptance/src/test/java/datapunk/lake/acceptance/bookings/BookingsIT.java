@@ -10,6 +10,7 @@ import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
 import static datapunk.lake.acceptance.payments.PaymentAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.payments.PaymentAccount;
@@ -112,6 +113,32 @@ class BookingsIT {
         assertEquals("Nordair cancelled; Nordair cancelled", describe(user));
         change("restore", confirmation);
         assertEquals(CONFIRMED.replace("confirmed", "cancelled"), describe(user));
+    }
+
+    @Test
+    void daySearchAndAssistantsShowTheWrittenTimeAndFollowACancellation() throws IOException {
+        lake.load(writeMailbox(folder, CONFIRMATION));
+        assertFalse(user.get("/api/search?q=BRE+kind:booking").encode().contains("cancelled"));
+        lake.load(writeMailbox(folder, CANCELLATION));
+        var order = new JsonObject("""
+                {"bookingType": "flight", "localStart": "2024-05-04T10:10", "reference": "KQ7M2P", "amount": "240.00", "currency": "EUR"}""");
+        JsonObject entry = user.get("/api/entries?from=2024-05-04&to=2024-05-05")
+                .getJsonArray("entries")
+                .getJsonObject(0);
+        assertEquals("+02:00", entry.getString("zone"));
+        JsonObject hit = user.get("/api/search?q=412+kind:booking")
+                .getJsonArray("results")
+                .getJsonObject(0);
+        for (JsonObject shown : List.of(entry, hit, user.get("/api/search/record?id=" + entry.getString("id")))) {
+            assertEquals(List.of(order, true), List.of(shown.getJsonObject("order"), shown.getBoolean("cancelled")));
+        }
+        JsonObject told = user.createKey(List.of("bookings"))
+                .callTool("get_record", "{'id':'" + hit.getString("id") + "'}")
+                .getJsonObject("structuredContent");
+        assertEquals(told, told.copy().mergeIn(order).put("cancelled", true));
+        String email = user.send("GET", "/api/mail/messages/" + findEmail("Confirmation") + "/original", "")
+                .body();
+        assertTrue(email.contains("Thank you."), email);
     }
 
     @Test

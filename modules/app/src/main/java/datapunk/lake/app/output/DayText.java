@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -86,6 +87,12 @@ public final class DayText {
                 PaymentAmount.read(entry.getJsonObject("payment", new JsonObject())::getValue);
         if (payment.isPresent()) {
             return payment.get().format() + "  " + (title.isEmpty() ? entry.getString("text", "") : title);
+        }
+        String order = OrderDetails.read(entry.getJsonObject("order", new JsonObject())::getValue)
+                .map(OrderDetails::format)
+                .orElse("");
+        if (!order.isEmpty()) {
+            return title + " (" + order + ")";
         }
         return entry.containsKey("profile") ? entry.getString("profile") + ": " + title : title;
     }

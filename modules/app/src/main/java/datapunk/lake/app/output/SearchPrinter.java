@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.embedding.PhotoModel;
 import datapunk.lake.model.program.CommandName;
@@ -129,6 +130,8 @@ public final class SearchPrinter {
     private static String formatAmount(JsonObject result) {
         return PaymentAmount.read(result.getJsonObject("payment", new JsonObject())::getValue)
                 .map(PaymentAmount::format)
+                .or(() -> OrderDetails.read(result.getJsonObject("order", new JsonObject())::getValue)
+                        .map(OrderDetails::format))
                 .orElse("");
     }
 

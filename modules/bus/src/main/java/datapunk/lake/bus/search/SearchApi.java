@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
@@ -47,6 +48,7 @@ public final class SearchApi {
             Texts texts,
             List<FeedItem.FileText> files,
             Optional<PaymentAmount> payment,
+            Optional<OrderDetails> order,
             boolean isCancelled)
             implements BusMessage {}
 

@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.media.DocumentId;
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,6 +31,7 @@ public record SearchHit(
         @JsonField(omitEmpty = true) String person,
         @JsonField(inline = true) Where where,
         @JsonField(omitEmpty = true) Optional<PaymentAmount> payment,
+        @JsonField(omitEmpty = true) Optional<OrderDetails> order,
         Match match,
         @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled) {
 

@@ -33,7 +33,7 @@ public final class DayTool {
             "Show a day",
             """
             List what happened on a day, in order of time: where the user stayed and how they moved, and their emails, \
-            chats, calls, appointments, photos, notes, posts, payments, workouts, sleep, plays and web history, as far as the key may read them. \
+            chats, calls, appointments, photos, notes, posts, payments, bookings, workouts, sleep, plays and web history, as far as the key may read them. \
             Texts are excerpts; get_record takes an item's id. If the result has next_offset, there are more. Sleep has the time \
             asleep and its phases, and counts on the day when it ends (counts_on); in_bed_only_seconds means that no \
             sleep was recorded. For longer periods, use get_measurements, list_workouts and get_listening.""",
@@ -185,6 +185,7 @@ public final class DayTool {
                         entry, "id", "title", "text", "person", "medium", "profile", "preview", "cancelled", "session"))
                 .mergeIn(WorkoutsTool.figures(entry))
                 .mergeIn(entry.getJsonObject("payment", new JsonObject()))
+                .mergeIn(entry.getJsonObject("order", new JsonObject()))
                 .mergeIn(entry.getJsonObject("night", new JsonObject()));
         if (view.allows(KindGroup.PLACES) && entry.getValue("at") instanceof JsonArray position) {
             json.put("lat", position.getValue(1)).put("lon", position.getValue(0));

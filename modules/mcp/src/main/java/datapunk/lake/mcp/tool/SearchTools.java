@@ -200,6 +200,7 @@ public final class SearchTools {
             result.put("cancelled", true);
         }
         found.payment().ifPresent(amount -> result.mergeIn(RecordJson.write(amount)));
+        found.order().ifPresent(order -> result.mergeIn(RecordJson.write(order)));
         Results.putList(result, "people", found.texts().people(), Results::clip);
         Results.putList(result, "links", found.texts().links(), Results::clip);
 
@@ -238,6 +239,7 @@ public final class SearchTools {
             result.put("cancelled", true);
         }
         hit.payment().ifPresent(amount -> result.mergeIn(RecordJson.write(amount)));
+        hit.order().ifPresent(order -> result.mergeIn(RecordJson.write(order)));
         Results.putText(result, "snippet", hit.snippet().value());
         hit.document().ifPresent(document -> putDocument(result, document));
         Results.putText(result, "person", hit.person());

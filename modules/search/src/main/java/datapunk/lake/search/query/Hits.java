@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.BrowseApi.TopicRecord;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.bus.search.SearchHit.Where;
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
@@ -111,19 +112,26 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
         String placeId = snapshot.derived(doc).map(Derived::placeId).orElse("");
         var id = new ResultId(
                 time.map(Instant::toEpochMilli).orElse(start), item.key().id());
+        Optional<OrderDetails> order = OrderDetails.existFor(item.kind())
+                ? OrderDetails.read(item.tags().envelope()::get)
+                : Optional.empty();
         Passage passage = Passage.choose(item, id.toItemId(), highlighter, snippetSources(item, link));
         return new SearchHit(
                 id.text(),
                 Kinds.code(Kinds.of(item)),
                 item.feed(),
                 time,
-                time.map(instant -> instant.atZone(local).toLocalDate()).or(() -> findDocumentDate(item)),
+                time.map(instant -> instant.atZone(order.flatMap(known -> known.findOffset(instant.toEpochMilli()))
+                                        .orElse(local))
+                                .toLocalDate())
+                        .or(() -> findDocumentDate(item)),
                 highlighter.mark(texts.title()),
                 passage.text(),
                 passage.document(),
                 texts.people().isEmpty() ? "" : texts.people().getFirst(),
                 showsPlaces ? new Where(locality.town(), locality.countryCode(), placeId) : Where.NONE,
-                PaymentAmount.read(item.tags().envelope()::get),
+                PaymentAmount.read(item.tags().envelope()::get).filter(_ -> item.kind() == ObservationKind.PAYMENT),
+                order,
                 match,
                 item.tags().isCancelled());
     }

@@ -138,6 +138,7 @@ public final class Search {
                 found.record().texts(),
                 found.record().files(),
                 hit.payment(),
+                hit.order(),
                 hit.isCancelled());
     }
 

@@ -47,6 +47,10 @@ final class SearchJson {
                 .put("people", new JsonArray(record.texts().people()))
                 .put("links", new JsonArray(record.texts().links()));
         record.payment().ifPresent(amount -> json.put("payment", RecordJson.write(amount)));
+        record.order().ifPresent(order -> json.put("order", RecordJson.write(order)));
+        if (record.isCancelled()) {
+            json.put("cancelled", true);
+        }
         return json;
     }
 

@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
@@ -31,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param isPositionDeleted whether the user has deleted its position
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
- * @param isDateOnly whether a photo, play, post or payment has a date but no time of day
+ * @param isDateOnly whether a photo, play, post, payment, booking or order has a date but no time of day
  * @param isRetimed whether the user has corrected the time of a photo, or it has that of its message or of a row from iCloud
- * @param isCancelled whether an appointment or task was cancelled
+ * @param isCancelled whether an appointment, task, booking or order was cancelled
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
@@ -56,7 +57,8 @@ record Details(
         Optional<MediaFile> file,
         Optional<ChatPosition> chat,
         Optional<PlayDetails> play,
-        Optional<PaymentAmount> payment) {
+        Optional<PaymentAmount> payment,
+        Optional<OrderDetails> order) {
 
     /** A conversation, and the order of a message among those with the same time. */
     record ChatPosition(UUID conversation, int position, String service) {}
@@ -79,8 +81,11 @@ record Details(
     static Details of(Row row, ObservationKind kind, ItemId id) {
         String json = row.getString(ItemScan.ATTRIBUTES);
         boolean isRecorded = kind == ObservationKind.WORKOUT || kind == ObservationKind.MEDIA;
-        boolean mayBeAllDay =
-                kind == ObservationKind.WATCH || kind == ObservationKind.POST || kind == ObservationKind.PAYMENT;
+        boolean isOrder = OrderDetails.existFor(kind);
+        boolean mayBeAllDay = isOrder
+                || kind == ObservationKind.WATCH
+                || kind == ObservationKind.POST
+                || kind == ObservationKind.PAYMENT;
         boolean isNeeded = json != null
                 && (isRecorded
                         || kind.isInConversation()
@@ -104,7 +109,11 @@ record Details(
                 kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
                 isAllDay || (kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly")),
                 false,
-                json != null && !kind.hasFixedTime() && CANCELLED.matcher(json).find(),
+                isOrder
+                        ? "cancelled".equals(attributes.getValue("status"))
+                        : json != null
+                                && !kind.hasFixedTime()
+                                && CANCELLED.matcher(json).find(),
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes),
                 kind == ObservationKind.MEDIA && !SIDECARS.contains(row.getString(ItemScan.FEED))
@@ -116,7 +125,8 @@ record Details(
                                 attributes.getValue("position") instanceof Number n ? n.intValue() : 0,
                                 attributes.getValue("service") instanceof String name ? name : "")),
                 play,
-                kind == ObservationKind.PAYMENT ? PaymentAmount.read(attributes::getValue) : Optional.empty());
+                kind == ObservationKind.PAYMENT ? PaymentAmount.read(attributes::getValue) : Optional.empty(),
+                isOrder ? OrderDetails.read(attributes::getValue) : Optional.empty());
     }
 
     /** The same with the first text and the first position that any of these have. */
@@ -166,7 +176,8 @@ record Details(
                 file,
                 chat,
                 play,
-                payment);
+                payment,
+                order);
     }
 
     private Details with(String otherText, String otherPoint, boolean isDeleted) {
@@ -186,7 +197,8 @@ record Details(
                 file,
                 chat,
                 play,
-                payment);
+                payment,
+                order);
     }
 
     private static String first(List<Details> sources, Function<Details, String> field) {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
@@ -119,7 +120,7 @@ public final class EntriesAnswer {
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
         writePlay(out, thing);
-        writePayment(out, best);
+        writeAmounts(out, best);
         Details.ChatPosition chat = best.details().chat().orElse(null);
         if (chat != null) {
             text(out, "conversation", chat.conversation().toString());
@@ -170,15 +171,23 @@ public final class EntriesAnswer {
         }
     }
 
-    private static void writePayment(JsonGenerator out, Told told) throws IOException {
+    private static void writeAmounts(JsonGenerator out, Told told) throws IOException {
         Optional<PaymentAmount> payment = told.details().payment();
         if (payment.isPresent()) {
             out.writeFieldName("payment");
             out.writeRawValue(RecordJson.write(payment.get()).encode());
         }
+        Optional<OrderDetails> order = told.details().order();
+        if (order.isPresent()) {
+            out.writeFieldName("order");
+            out.writeRawValue(RecordJson.write(order.get()).encode());
+        }
     }
 
-    /** Where it happened: by the position of a photo or workout, else where the user was, else as it was recorded. */
+    /**
+     * Where it happened: by the position of a photo or workout or the clock of a booking, else where the user was, else
+     * as it was recorded.
+     */
     private static Optional<ZoneId> zone(List<Told> thing, Whereabouts whereabouts) {
         Entry entry = thing.getFirst().entry();
         boolean isOnSite = entry.kind() == ObservationKind.MEDIA || entry.kind() == ObservationKind.WORKOUT;
@@ -186,6 +195,7 @@ public final class EntriesAnswer {
                 .filter(_ -> isOnSite && !isPositionDeleted(thing))
                 .flatMap(told -> told.details().zoneOfPoint().stream())
                 .findFirst()
+                .or(() -> thing.getFirst().details().order().flatMap(order -> order.findOffset(entry.start())))
                 .or(() -> whereabouts.at(entry.start()))
                 .or(() -> thing.stream()
                         .flatMap(told -> told.details().recordedZone().stream())
