@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
  *
  * <p>A town or country is always a place. Goods and bookings come first in a question about buying, booking or a
  * price. Otherwise a place with exactly that name comes first, then a counterparty, a purchase, and the purpose of a
- * payment. "What did Hotel Corvo cost" is thus the booking, and "what did I spend at Hotel Corvo" the payments there.
+ * payment. "What did Hotel Corvo cost" is thus the booking, and "what did I spend at Hotel Corvo" the payments there,
+ * if the hotel was paid under its name.
  */
 record MoneyNames(TypedWords words, NameLookup names) {
     /** Chooses the meaning of some words, which may also be the name of a place. */
@@ -30,7 +31,9 @@ record MoneyNames(TypedWords words, NameLookup names) {
             return purchase.filter(_ -> isBooked);
         }
         boolean isPriced = !isAt && (possible.has(Cue.COST) || (place.isPresent() && before.is(Cue.FOR)));
-        if (purchase.isPresent() && (isBooked || isPriced)) {
+        boolean isHotel = IntStream.range(start, start + length)
+                .anyMatch(word -> read(word).is(PurchaseKind.HOTEL));
+        if (purchase.isPresent() && (isBooked || isPriced || (isHotel && !names.hasCounterparty(text)))) {
             return purchase;
         }
         var payee = new Words(text, Cue.TITLE_NAME, Subject.SPENDING);

@@ -72,7 +72,7 @@ final class MoneyRules {
         Refusal.VAGUE_PERIOD.applyIf(sentence.has(Cue.VAGUE) && measure.isPresent());
         Refusal.END_OF_GROUP.applyIf(
                 cues.by.isPresent() || (sentence.has(Cue.WHERE) && cues.subject == Subject.PURCHASES));
-        if (sentence.has(Cue.PLURAL) && !sentence.has(Cue.WHEN)) {
+        if (sentence.has(Cue.PLURAL) && !sentence.has(Cue.WHEN, Cue.NEXT)) {
             Refusal.END_WITH_OTHER_OPERATION.applyIf(operation != Operation.LAST || measure.isPresent());
             return new Decision(Rule.WHICH_RECORDS, Operation.LIST, Optional.empty());
         }
@@ -126,12 +126,12 @@ final class MoneyRules {
         if (sentence.has(Cue.DAILY_TOTAL)) {
             return new Decision(Rule.DAYS_BY_TOTAL, Operation.COUNT, cues.measure, Optional.of(Grouping.DAY));
         }
+        boolean isYesOrNo = sentence.isYesOrNo() && !sentence.has(Cue.HOW_MUCH);
         if (sentence.has(Cue.HOW_MANY, Cue.HOW_OFTEN, Measure.DAYS)
-                || (sentence.isYesOrNo() && !sentence.has(Cue.PAY))
-                || (sentence.isYesOrNo() && sentence.bound.isPresent())) {
+                || (isYesOrNo && (sentence.bound.isPresent() || !asksForPrice()))) {
             return new Decision(Rule.COUNT, Operation.COUNT, cues.measure.or(() -> Optional.of(Measure.COUNT)));
         }
-        boolean asks = sentence.has(Cue.QUESTION_WORDS) || sentence.isYesOrNo() || sentence.has(Cue.TOTAL);
+        boolean asks = sentence.has(Cue.QUESTION_WORDS) || isYesOrNo || sentence.has(Cue.TOTAL, Cue.HABIT);
         if (asksForPrice()) {
             Refusal.KEYWORDS_ONLY.applyIf(
                     !asks && !sentence.hasPeriod() && !sentence.hasPlace() && !sentence.has(Cue.MY));

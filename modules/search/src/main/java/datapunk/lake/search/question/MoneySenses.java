@@ -6,7 +6,9 @@ import datapunk.lake.search.question.Sentence.Phrase;
 import datapunk.lake.search.receipt.PurchaseKind;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Settles the words of a question about money, and decides whether it is about spending or about purchases.
@@ -73,6 +75,7 @@ final class MoneySenses {
     static Subject chooseSubject(Sentence sentence) {
         var senses = new MoneySenses(sentence);
         senses.settle();
+        senses.joinTitles();
         Subject subject = senses.decide();
         senses.refuseOtherTopics(subject);
         return subject;
@@ -102,6 +105,15 @@ final class MoneySenses {
                 place.meanings().clear();
                 place.meanings().add(Cue.TITLE_NAME);
             }
+        }
+    }
+
+    /** Goods and their seller are both words of one purchase. */
+    private void joinTitles() {
+        List<Phrase> titles = sentence.select(Cue.TITLE_NAME);
+        if (titles.size() > 1 && !sentence.has(Subject.SPENDING)) {
+            titles.forEach(title -> title.meanings().remove(Cue.TITLE_NAME));
+            sentence.add(titles.stream().map(Phrase::text).collect(Collectors.joining(" ")), Set.of(Cue.TITLE_NAME));
         }
     }
 

@@ -130,9 +130,10 @@ final class OperationChoice {
                 || cues.subject == Subject.EVENTS;
         Refusal.PLAN.applyIf(asksWhenInPresent && !isAboutHistory);
 
-        boolean spendsTime = cues.measure.isPresent()
-                || sentence.has(Cue.HOW_LONG, Cue.LONGEST)
-                || (sentence.has(Cue.WHERE) && !sentence.has(Cue.MOST));
+        boolean spendsTime =
+                cues.measure.filter(measure -> measure != Measure.DISTANCE).isPresent()
+                        || sentence.has(Cue.HOW_LONG, Cue.LONGEST)
+                        || (sentence.has(Cue.WHERE) && !sentence.has(Cue.MOST));
         Refusal.MONEY_SPENT.applyIf(sentence.has(Cue.SPEND) && !spendsTime);
 
         boolean isOwnAmount = cues.measure.isPresent() || cues.isDaily() || sentence.has(Cue.I, Cue.ME);

@@ -1,6 +1,7 @@
 package datapunk.lake.search.receipt;
 
 import datapunk.lake.search.booking.Price;
+import datapunk.lake.search.text.PhraseLists;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.HashSet;
@@ -22,11 +23,10 @@ import java.util.stream.Stream;
  * two different ones, neither is returned.
  */
 public final class LabelledTotal {
-    /** Each label has one of these words, so that the search index can find the texts. */
-    static final List<String> KEY_WORDS =
-            List.of(("total paid charged due gesamt gesamtbetrag gesamtpreis gesamtsumme gesamtkosten summe"
-                            + " endbetrag endpreis endsumme rechnungsbetrag rechnungssumme zahlbetrag bestellsumme")
-                    .split(" "));
+    /** Each label has one of these phrases, so that the search index can find the texts. */
+    static final List<String> KEY_PHRASES = PhraseLists.expand(
+            "total, (amount|price|you|have) paid, amount (charged|due), summe,"
+                    + " gesamt[betrag|preis|summe|kosten], end(betrag|preis|summe), rechnungs(betrag|summe), zahlbetrag, bestellsumme");
 
     private static final String LABEL =
             "total(?: (?:price|amount|cost|charges?|fare|sum|payment))?(?: (?:paid|charged|due|to pay|payable))?"

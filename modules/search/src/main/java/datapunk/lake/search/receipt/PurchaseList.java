@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -55,11 +56,25 @@ public final class PurchaseList {
                 .forEach(this::addBookings);
         group(orders, order -> identify(order.reference(), order.seller(), order.id()))
                 .forEach(this::addOrders);
-        texts.forEach((key, text) -> {
-            if (!withRecords.contains(key) && text.price().isPresent()) {
+        addRemainingTexts();
+    }
+
+    /** The receipt of a payment service repeats the price of another sender's text of that day, under its own number. */
+    private void addRemainingTexts() {
+        Map<List<Object>, String> senders = new HashMap<>();
+        Comparator<Map.Entry<String, StatedTotal>> countedFirst =
+                Comparator.comparing(entry -> !withRecords.contains(entry.getKey())
+                        && entry.getValue().purchase().kind() == PurchaseKind.ORDER);
+        for (Map.Entry<String, StatedTotal> entry :
+                texts.entrySet().stream().sorted(countedFirst).toList()) {
+            StatedTotal text = entry.getValue();
+            String first = senders.computeIfAbsent(
+                    List.of(text.price(), Math.floorDiv(text.id().time(), Fix.DAY)), _ -> text.sender());
+            boolean isRepeated = text.purchase().kind() == PurchaseKind.ORDER && !first.equals(text.sender());
+            if (!withRecords.contains(entry.getKey()) && text.price().isPresent() && !isRepeated) {
                 purchases.add(text.purchase());
             }
-        });
+        }
     }
 
     /** Lists the purchases that are not cancelled. The records are those that the caller may read. */
@@ -115,8 +130,8 @@ public final class PurchaseList {
 
     /** A later invoice or reminder may state only the price, so the first text still says what and when it was. */
     private static StatedTotal update(StatedTotal older, StatedTotal newer) {
-        if (older.price().isEmpty()) {
-            return older;
+        if (older.price().isEmpty() || newer.price().isEmpty()) {
+            return newer.price().isEmpty() ? newer : older;
         }
         Purchase stated = newer.purchase();
         boolean isComplete = stated.kind() != PurchaseKind.ORDER
@@ -154,8 +169,11 @@ public final class PurchaseList {
                 .toList();
     }
 
-    private static boolean isCancelled(List<StatedTotal> own) {
-        return own.stream().anyMatch(text -> text.price().isEmpty());
+    /** A text cancels only the markup of older emails. */
+    private static boolean isCancelled(List<StatedTotal> own, Optional<ItemId> email) {
+        return own.stream()
+                .anyMatch(text -> text.price().isEmpty()
+                        && email.map(id -> id.time() < text.id().time()).orElse(true));
     }
 
     private void addBookings(String key, List<Booking> all) {
@@ -164,7 +182,7 @@ public final class PurchaseList {
         boolean hasCancellation = all.stream().anyMatch(Booking::isCancelled);
         List<Booking> valid = all.stream()
                 .filter(booking -> !booking.isCancelled()
-                        && (hasCancellation ? booking.email().isPresent() : !isCancelled(own)))
+                        && (hasCancellation ? booking.email().isPresent() : !isCancelled(own, booking.email())))
                 .toList();
         Set<Price> counted = new HashSet<>();
         boolean lacksPrice = valid.stream().allMatch(booking -> booking.price().isEmpty());
@@ -217,7 +235,7 @@ public final class PurchaseList {
                 all.stream().filter(order -> order.email().isEmpty()).toList();
         List<Order> items = exported.isEmpty() ? List.of(all.getLast()) : exported;
         for (Order order : items) {
-            if (order.isCancelled() || (exported.isEmpty() && isCancelled(own))) {
+            if (order.isCancelled() || (exported.isEmpty() && isCancelled(own, order.email()))) {
                 continue;
             }
             Optional<Price> price = order.price()

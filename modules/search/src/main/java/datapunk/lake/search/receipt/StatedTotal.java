@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param codes its words that may be references
  */
 record StatedTotal(String reference, String sender, Optional<Price> price, Set<String> codes, Purchase purchase) {
-    private static final Pattern CODE = Pattern.compile("[A-Z\\d][A-Z\\d-]{4,28}[A-Z\\d]");
+    private static final Pattern CODE = Pattern.compile("[A-Z\\d][A-Z\\d.-]{4,28}[A-Z\\d]");
 
     /** Reads a text, unless it has neither a total nor the reference of something that it cancels. A document may have a date. */
     static Optional<StatedTotal> read(ItemId id, ReceiptText text, Optional<LocalDate> written) {

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.lucene.search.TermInSetQuery;
-import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.PhraseQuery;
 
 /** Finds the emails and documents with a total or a cancellation, among those that a caller may read. */
 final class TotalFinder {
@@ -44,13 +45,11 @@ final class TotalFinder {
     /** Lists them, the oldest first. */
     static List<StatedTotal> find(CallerRecords records) throws IOException {
         long kinds = Kinds.of(ObservationKind.MESSAGE.code()) | Kinds.of(ObservationKind.DOCUMENT.code());
-        var query = new TermInSetQuery(
-                Documents.WORDS,
-                Stream.concat(LabelledTotal.KEY_WORDS.stream(), ReceiptText.CANCELLATION_WORDS.stream())
-                        .map(BytesRef::new)
-                        .toList());
+        var query = new BooleanQuery.Builder();
+        Stream.concat(LabelledTotal.KEY_PHRASES.stream(), ReceiptText.CANCELLATION_WORDS.stream())
+                .forEach(phrase -> query.add(new PhraseQuery(Documents.WORDS, phrase.split(" ", -1)), Occur.SHOULD));
         List<Integer> docs = new ArrayList<>();
-        records.forEachNumbered(query, (doc, columns) -> {
+        records.forEachNumbered(query.build(), (doc, columns) -> {
             if ((kinds & (1L << columns.kind())) != 0) {
                 docs.add(doc);
             }

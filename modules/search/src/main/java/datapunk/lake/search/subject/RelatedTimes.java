@@ -129,13 +129,11 @@ public final class RelatedTimes {
         if (isDuring && isVisit && fact.end() > fact.start()) {
             return cut(fact);
         }
+        // A trip has the payments and bookings of its days, as on its own page.
         if (isDuring
-                && (fact.lacksTime() || query.subject() == Subject.PURCHASES)
-                && coveredDays.contains(fact.day().toEpochDay())) {
-            return Optional.of(fact);
-        }
-        if (isDuring && fact.lacksTime()) {
-            return Optional.empty();
+                && (fact.lacksTime()
+                        || (query.subject().isMoney() && relation.related().subject() == Subject.TRIPS))) {
+            return Optional.of(fact).filter(_ -> coveredDays.contains(fact.day().toEpochDay()));
         }
         boolean isWanted = query.subject() == Subject.HOMES
                 || (fact.isDated() && (isDuring ? times.contains(fact.start()) : isOnWantedSide(fact)));
