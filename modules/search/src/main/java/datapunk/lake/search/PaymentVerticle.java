@@ -2,6 +2,7 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.BookingApi;
@@ -14,10 +15,10 @@ import datapunk.lake.search.expense.SpendingReport;
 import datapunk.lake.search.payment.PaymentQueries;
 import datapunk.lake.search.spending.MoneyQueries;
 import datapunk.lake.search.spending.PaymentLinkReader;
-import datapunk.lake.search.subject.CallerData;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -39,14 +40,7 @@ final class PaymentVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        bus.answer(PaymentApi.LIST, request -> {
-            RequestScope scope = RequestScope.current();
-            return work.submit(
-                            new Asker(request.owner(), Set.of(KindGroup.MONEY), ZoneOffset.UTC, 0),
-                            CallerData::readMoney)
-                    .compose(records -> bus.results()
-                            .submit(request.owner(), scope, _ -> payments.list(request, records::findRole)));
-        });
+        bus.answer(PaymentApi.LIST, this::list);
         bus.answer(
                 SpendingApi.ADD_UP,
                 request -> work.submit(request.asker(), data -> SpendingReport.addUp(data, request)));
@@ -61,6 +55,22 @@ final class PaymentVerticle extends VerticleBase {
                 BookingApi.LIST,
                 request -> work.submit(request.asker(), data -> BookingList.select(data.readBookings(), request)));
         return Future.succeededFuture();
+    }
+
+    /** Payments that are too many to be linked are still listed, without their roles. */
+    private Future<PaymentApi.PaymentList> list(PaymentApi.ListPayments request) {
+        RequestScope scope = RequestScope.current();
+        return work.submit(
+                        new Asker(request.owner(), Set.of(KindGroup.MONEY), ZoneOffset.UTC, 0),
+                        data -> Optional.of(data.readMoney()))
+                .recover(error -> error instanceof FaultException e && e.fault().equals(MoneyQueries.TOO_MANY)
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(error))
+                .compose(records -> bus.results()
+                        .submit(
+                                request.owner(),
+                                scope,
+                                _ -> payments.list(request, id -> records.flatMap(all -> all.findRole(id)))));
     }
 
     private <T> Future<T> readLinks(Asker asker, Function<PaymentLinkReader, T> query) {

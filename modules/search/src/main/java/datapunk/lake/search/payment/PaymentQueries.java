@@ -1,6 +1,7 @@
 package datapunk.lake.search.payment;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.search.PaymentApi.Filter;
 import datapunk.lake.bus.search.PaymentApi.ListPayments;
 import datapunk.lake.bus.search.PaymentApi.ListedPayment;
@@ -13,6 +14,7 @@ import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.LinkPayment;
 import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.ReadConnection;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.search.booking.Price;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +42,19 @@ public final class PaymentQueries {
     private static final Filter EVERYTHING =
             new Filter(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
+    private static final String SHOWN = Sql.of(PaymentQueries.class, "shown");
+
+    /** The memory of a booked payment with its links, but without its purpose. */
+    private static final int BYTES_PER_PAYMENT = 450;
+
+    private final Pool pool;
     private final Queries queries;
 
     /** Reads from this pool. */
     public PaymentQueries(Pool pool) {
         Queries.Runner runner = Queries.withinBudget(pool, PaymentQueries.class).runner();
-        String shown = Sql.of(PaymentQueries.class, "shown");
-        queries = new Queries((sql, values) -> runner.run(sql.formatted(shown), values), PaymentQueries.class);
+        this.pool = pool;
+        queries = new Queries((sql, values) -> runner.run(sql.formatted(SHOWN), values), PaymentQueries.class);
     }
 
     /** Reads one page, and the totals if it is the first. */
@@ -67,13 +76,20 @@ public final class PaymentQueries {
         return new PaymentList(page, next, request.after().isEmpty() ? Optional.of(addUp(request)) : Optional.empty());
     }
 
-    /** Lists all booked payments, the earliest first. */
+    /** Lists all booked payments, the earliest first. No row is kept, because it is several times as large. */
     public List<BookedPayment> listBooked(Owner owner) {
+        Reservation memory = Reservation.current().orElseThrow();
+        List<BookedPayment> payments = new ArrayList<>();
         Map<String, String> words = new HashMap<>();
-        return queries.rows("booked", bindFilter(owner, EVERYTHING)).await().stream()
-                .flatMap(row ->
-                        toBooked(row, column -> words.computeIfAbsent(row.getString(column), word -> word)).stream())
-                .toList();
+        try (var connection = ReadConnection.borrow(pool, memory)) {
+            connection.visit(
+                    Sql.of(PaymentQueries.class, "booked").formatted(SHOWN), bindFilter(owner, EVERYTHING), row -> {
+                        memory.add(BYTES_PER_PAYMENT + row.getString(12).length());
+                        toBooked(row, column -> words.computeIfAbsent(row.getString(column), word -> word))
+                                .ifPresent(payments::add);
+                    });
+        }
+        return payments;
     }
 
     /** Lists the corrections of links, the earliest first. */

@@ -1,5 +1,6 @@
 package datapunk.lake.search.spending;
 
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.Owner;
@@ -10,23 +11,36 @@ import org.jspecify.annotations.Nullable;
 public final class MoneyCache {
     private SoftReference<MoneyRecords> kept = new SoftReference<>(null);
 
-    /** The kept records have all changes up to this. */
+    /** It spares the next request the attempt to read them. */
+    private boolean isTooLarge;
+
+    /** What is kept has all changes up to this. */
     private FeedApi.@Nullable Head seen;
 
-    /** Returns the current records. Blocks. */
+    /** Returns the current records; fault {@link MoneyQueries#TOO_MANY}. Blocks. */
     public synchronized MoneyRecords read(MoneyQueries queries, Owner owner, RequestScope request) {
         FeedApi.Head head = queries.readHead(owner, seen == null ? Long.MAX_VALUE : seen.generation());
-        boolean isUnchanged = seen != null
-                && head.follows(seen)
-                && head.backlog() == 0
-                && head.edits().equals(seen.edits());
-        MoneyRecords records = isUnchanged ? kept.get() : null;
-        if (records == null) {
+        if (seen == null
+                || !head.follows(seen)
+                || head.backlog() > 0
+                || !head.edits().equals(seen.edits())) {
             kept.clear();
-            records = queries.read(owner, request);
-            kept = new SoftReference<>(records);
+            isTooLarge = false;
         }
         seen = head;
+        if (isTooLarge) {
+            throw MoneyQueries.TOO_MANY.exception();
+        }
+        MoneyRecords records = kept.get();
+        if (records == null) {
+            try {
+                records = queries.read(owner, request);
+            } catch (FaultException e) {
+                isTooLarge = e.fault().equals(MoneyQueries.TOO_MANY);
+                throw e;
+            }
+            kept = new SoftReference<>(records);
+        }
         return records;
     }
 }

@@ -1,7 +1,9 @@
 package datapunk.lake.search.spending;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -17,6 +19,11 @@ import java.util.function.Supplier;
 
 /** Reads the {@link MoneyRecords} of any account, and whether they have changed. Calls block. */
 public final class MoneyQueries {
+    /** The fault of an account whose records exceed the memory for results. */
+    public static final Fault TOO_MANY = Fault.user(
+            Reservation.TOO_LARGE.code(),
+            "This account has too many payments to work out its spending. Raise LAKE_HEAP (or -Xmx).");
+
     private static final Set<ObservationKind> KINDS =
             Set.of(ObservationKind.PAYMENT, ObservationKind.BOOKING, ObservationKind.PURCHASE);
 
@@ -41,6 +48,7 @@ public final class MoneyQueries {
 
     MoneyRecords read(Owner owner, RequestScope request) {
         return runWithinBudget(owner, request, () -> {
+            Reservation.current().orElseThrow().refuseWith(TOO_MANY);
             List<LinkPayment> edits = payments.listEdits(owner);
             return new MoneyRecords(
                     payments.listBooked(owner),

@@ -40,6 +40,7 @@ final class TransferMatcher {
     private final Set<String> accounts = new HashSet<>();
     private final Map<String, Set<String>> accountsByService = new HashMap<>();
     private final Map<String, String> accountsByName = new HashMap<>();
+    private final Set<UUID> cardPurchases = new HashSet<>();
     private final Set<String> shops = new HashSet<>();
     private final Function<String, String> identify;
 
@@ -65,6 +66,7 @@ final class TransferMatcher {
                         .add(payment.account());
             }
             if (isCardPurchase(payment)) {
+                cardPurchases.add(payment.id().item());
                 shops.add(identify.apply(payment.counterparty()));
             }
         }
@@ -152,7 +154,7 @@ final class TransferMatcher {
             named.add(accountsByName.get(name));
         }
         named.remove(payment.account());
-        if (isCardPurchase(payment)) {
+        if (cardPurchases.contains(payment.id().item())) {
             named.clear(); // The number is that of the card.
         }
         return named;
@@ -163,7 +165,9 @@ final class TransferMatcher {
         if (payment.feed().equals(PAYPAL)) {
             return !isInternal(payment);
         }
-        return payment.isDebit() ? isCardPurchase(payment) : shops.contains(identify.apply(payment.counterparty()));
+        return payment.isDebit()
+                ? cardPurchases.contains(payment.id().item())
+                : shops.contains(identify.apply(payment.counterparty()));
     }
 
     private static boolean isCardPurchase(BookedPayment payment) {
