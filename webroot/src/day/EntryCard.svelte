@@ -13,6 +13,7 @@
   import ItemActions from '../parts/ItemActions.svelte'
   import NoteText from '../parts/NoteText.svelte'
   import PaymentFacts from '../payments/PaymentFacts.svelte'
+  import PaymentLinks from '../payments/PaymentLinks.svelte'
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -109,6 +110,7 @@
   {#if text && (family === 'note' || family === 'task')}<div class="text"><NoteText {text} /></div>
   {:else if text}<p class="text">{text}</p>{/if}
   {#if entry.payment}<PaymentFacts payment={entry.payment} attributes={statements?.[0]?.attributes} />{/if}
+  {#if entry.payment?.status === 'booked' && entry.kind === 'payment'}<PaymentLinks id={entry.id} isCredit={!entry.payment.amount.startsWith('-')} zone={asked} />{/if}
   {#if family === 'note'}<NoteParts attributes={statements?.[0]?.attributes} />{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}

@@ -43,6 +43,13 @@ function placeAt(c: Correction, places: Place[]): Place | undefined {
 
 const readDays = (c: Correction): Told['days'] => (c.first_day && c.last_day ? { from: dayOf(c.first_day), to: dayOf(c.last_day) } : undefined)
 
+/** An ID begins with the time of its record, as eight bytes in URL-safe Base64. */
+function findPaymentDays(id: string): Told['days'] {
+  const bytes = Uint8Array.from(atob(id.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0))
+  const day = Math.floor(Number(new DataView(bytes.buffer).getBigInt64(0)) / DAY)
+  return Number.isNaN(new Date(day * DAY).getTime()) ? undefined : { from: day, to: day }
+}
+
 /** The place of a home, with its period if that is open at one end. */
 function describeHome(c: Correction, place: Place | undefined): string {
   const name = place?.name ?? `${c.lat}, ${c.lon}`
@@ -97,6 +104,8 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
       const people = [String(c['person']), String(c['other'])].filter((id) => id !== ME)
       return { text: (c['person'] === ME ? w.people.own : w.people).listed[c.kind], people }
     }
+    case 'link-payment':
+    case 'unlink-payment': return { text: w.payments.links.listed[c.kind][c.link ?? 'transfer'], days: findPaymentDays(c.payment ?? '') }
     case 'set-birthday': return { text: c.birthday ? w.people.birthday.listed : w.people.birthday.listedRemoved, quote: c.birthday ?? '' }
     case 'set-source': return { text: w.coverage.listed(c.ended, c.interval), quote: nameSource(c.source ?? '') }
     case 'set-home':

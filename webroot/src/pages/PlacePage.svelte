@@ -14,6 +14,7 @@
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
+  import SpendingSection from '../periods/SpendingSection.svelte'
   import Highlights from '../photos/Highlights.svelte'
   import { formatCategory, listCategories } from '../places/categories'
   import { placeDiscs } from '../places/discs'
@@ -148,6 +149,7 @@
         <span></span>
         {#each { length: 24 - FIRST_HOUR }, h}<span class="small dim num">{h % 3 ? '' : h + FIRST_HOUR}</span>{/each}
       </div>
+      <SpendingSection filter={{ place: place.id }} />
       <h2>{w.place.visits}</h2>
       <AnswerList query={{ operation: 'list', subject: 'visits', place_id: place.id }} />
     </Sheet>

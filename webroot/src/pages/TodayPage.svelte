@@ -6,10 +6,12 @@
   import { DayData } from '../day/data.svelte'
   import Notes from '../edit/Notes.svelte'
   import { needsData } from '../logic/coverage'
+  import { findNextBooking } from '../logic/spending'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import { Memories } from '../memories/memories.svelte'
   import MemoryCard from '../memories/MemoryCard.svelte'
+  import BookingSection from '../periods/BookingSection.svelte'
   import { lake } from '../state/lake.svelte'
   import DaySummary from '../today/DaySummary.svelte'
   import OldSources from '../today/OldSources.svelte'
@@ -40,6 +42,7 @@
 
   const nextAppointments = $derived(appointments.listAfter(now, SHOWN_ROWS))
   const nextBirthdays = $derived(birthdays.listAfter(now, SHOWN_ROWS))
+  const localTime = $derived(new Date(now).toLocaleString('sv').replace(' ', 'T'))
   const memory = $derived(memories.all?.[0])
   const oldSources = $derived(coverage.value?.sources.filter(needsData) ?? [])
   const isIdle = $derived(todayData.isComplete && yesterdayData.isComplete && appointments.state.isSettled && birthdays.state.isSettled && coverage.isSettled && !!memories.all)
@@ -74,6 +77,7 @@
           </p>
         {/if}
       </section>
+      <BookingSection heading={w.payments.nextBooking} days={{ from: isoOf(day) }} select={(all) => [findNextBooking(all, localTime)].filter((one) => !!one)} />
       {#if nextBirthdays.length || birthdays.state.error}
         <section data-testid="birthdays">
           <h2>{s.birthdays}</h2>

@@ -15,10 +15,12 @@
   import { type Colour, type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
+  import BookingSection from '../periods/BookingSection.svelte'
   import { PeriodDocuments } from '../periods/documents.svelte'
   import DocumentSection from '../periods/DocumentSection.svelte'
   import HealthSection from '../periods/HealthSection.svelte'
   import PeopleSection from '../periods/PeopleSection.svelte'
+  import SpendingSection from '../periods/SpendingSection.svelte'
   import { Loaded } from '../photos/loaded.svelte'
   import PhotoLayer from '../photos/PhotoLayer.svelte'
   import TripDayPhotos from '../photos/TripDayPhotos.svelte'
@@ -129,6 +131,8 @@
         {/each}
       </ol>
       {#if period}
+        <BookingSection heading={w.payments.bookings} days={period} />
+        <SpendingSection filter={{ ...period, trip: 'true' }} />
         <PeopleSection days={period} />
         <DocumentSection {documents} />
         <HealthSection days={period} />

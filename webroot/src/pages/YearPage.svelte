@@ -15,6 +15,7 @@
   import DocumentSection from '../periods/DocumentSection.svelte'
   import HealthSection from '../periods/HealthSection.svelte'
   import PeopleSection from '../periods/PeopleSection.svelte'
+  import SpendingSection from '../periods/SpendingSection.svelte'
   import TopicSection from '../periods/TopicSection.svelte'
   import Highlights from '../photos/Highlights.svelte'
   import { lake } from '../state/lake.svelte'
@@ -138,6 +139,7 @@
     <div class="collected">
       <PeopleSection {days} />
       <HealthSection {days} />
+      <SpendingSection filter={days} />
     </div>
     {#if width}<Highlights filter={days} columns={isPhone ? 3 : 8} rows={isPhone ? 3 : 2} />{/if}
     <TopPlays scope={days} />

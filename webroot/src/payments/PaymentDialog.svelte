@@ -8,7 +8,7 @@
   import { w } from '../words'
   import { hereOn, isoOf, today } from '../words/format'
 
-  /** The record of a payment, as its day shows it. */
+  /** The record of a payment, order or booking, as its day shows it. */
   let { id, onclose }: { id: string; onclose: () => void } = $props()
 
   const { zone } = hereOn(today())
@@ -27,7 +27,7 @@
   })
 </script>
 
-<dialog bind:this={dialog} {onclose} aria-label={w.entries.untitled.payment} data-testid="payment-record">
+<dialog bind:this={dialog} {onclose} aria-label={entry?.title || w.entries.untitled.payment} data-testid="payment-record">
   {#if entry}
     <EntryCard {entry} {zone} asked={zone} dayLink={formatRoute({ page: 'day', id: isoOf(entryDay(entry, zone)), entry: entry.id })} onclose={() => dialog.close()} />
   {:else}

@@ -32,7 +32,7 @@
       {/if}
     </header>
     <ul>
-      {#each rows as { id, bookedOn, counterparty, purpose, amount, currency, status, account, originalAmount, originalCurrency } (id)}
+      {#each rows as { id, bookedOn, counterparty, purpose, amount, currency, status, account, originalAmount, originalCurrency, role } (id)}
         <li>
           <a href={linkTo(id)} aria-haspopup="dialog" data-testid="payment">
             <time class="dim num" datetime={bookedOn}>{shortDay(dayOf(bookedOn))}</time>
@@ -41,6 +41,7 @@
             <bdi class="purpose cut small dim">{counterparty && purpose}</bdi>
             <span class="note cut small dim">
               {#if status === 'pending'}<span class="tag">{s.pending}</span>{/if}
+              {#if role === 'transfer' || role === 'refund'}<span class="tag">{s.tags[role]}</span>{/if}
               <bdi>{[originalAmount && formatAmount(originalAmount, originalCurrency ?? ''), totals.accounts.length > 1 && account].filter(Boolean).join(' · ')}</bdi>
             </span>
           </a>

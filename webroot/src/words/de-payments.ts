@@ -24,6 +24,33 @@ export const payments: typeof english = {
   none: 'Es gibt noch keine Zahlungen.',
   howTo: 'Lade deine Umsätze bei deiner Bank, PayPal oder Revolut herunter und importiere die Datei. Gelesen werden OFX, CAMT, MT940, QIF, CSV und Excel, aber keine Kontoauszüge als PDF.',
   import: 'Kontoauszug importieren',
+  tags: { transfer: 'Umbuchung', refund: 'Erstattung' },
+  bookings: 'Buchungen',
+  nextBooking: 'Nächste Buchung',
+  spending: {
+    title: 'Ausgaben',
+    count: (n) => `${plural(n, 'Zahlung', 'Zahlungen')}, abzüglich Erstattungen und ohne Umbuchungen.`,
+    withoutPlace: (n) => `${plural(n, 'Zahlung', 'Zahlungen')} dieser Tage ${n === 1 ? 'hat keinen Ort und zählt' : 'haben keinen Ort und zählen'} nicht mit.`,
+    all: 'Alle Zahlungen',
+  },
+  links: {
+    role: 'Zählt als',
+    roles: { expense: 'Ausgabe', income: 'Einnahme', transfer: 'Umbuchung', refund: 'Erstattung' },
+    transferElsewhere: 'Umbuchung ohne Gegenbuchung',
+    otherHalf: 'Gegenbuchung',
+    refunded: 'Erstattung für',
+    net: 'Nach Erstattungen',
+    place: 'Ort',
+    receipt: 'Beleg',
+    none: { place: 'Kein Ort', receipt: 'Kein Beleg' },
+    correct: 'Korrigieren',
+    corrected: 'Du hast diese Zahlung korrigiert.',
+    saved: 'Zahlung korrigiert',
+    listed: {
+      'link-payment': { transfer: 'Zahlung als Umbuchung markiert', refund: 'Zahlung als Erstattung markiert', receipt: 'Beleg mit einer Zahlung verknüpft', place: 'Ort einer Zahlung festgelegt' },
+      'unlink-payment': { transfer: 'Zahlung zählt nicht als Umbuchung', refund: 'Zahlung zählt nicht als Erstattung', receipt: 'Beleg einer Zahlung entfernt', place: 'Ort einer Zahlung entfernt' },
+    },
+  },
 }
 
 export const paymentGuides: typeof englishGuides = {

@@ -24,6 +24,33 @@ export const payments = {
   none: 'There are no payments yet.',
   howTo: 'Download your transactions from your bank, PayPal or Revolut and import the file. OFX, CAMT, MT940, QIF, CSV and Excel files work, but PDF statements do not.',
   import: 'Import a statement',
+  tags: { transfer: 'own account', refund: 'refund' },
+  bookings: 'Bookings',
+  nextBooking: 'Next booking',
+  spending: {
+    title: 'Spending',
+    count: (n: number) => `${plural(n, 'payment')}, less refunds and without transfers between your accounts.`,
+    withoutPlace: (n: number) => `${plural(n, 'payment')} of these days ${n === 1 ? 'has no place and is' : 'have no place and are'} left out.`,
+    all: 'All payments',
+  },
+  links: {
+    role: 'Counts as',
+    roles: { expense: 'Spending', income: 'Income', transfer: 'Transfer between your accounts', refund: 'Refund' },
+    transferElsewhere: 'Transfer between your accounts, without its other half',
+    otherHalf: 'Other half',
+    refunded: 'Refund of',
+    net: 'After refunds',
+    place: 'Place',
+    receipt: 'Receipt',
+    none: { place: 'No place', receipt: 'No receipt' },
+    correct: 'Correct',
+    corrected: 'You have corrected this payment.',
+    saved: 'Payment corrected',
+    listed: {
+      'link-payment': { transfer: 'Payment marked as a transfer between your accounts', refund: 'Payment marked as a refund', receipt: 'Receipt linked to a payment', place: 'Place of a payment set' },
+      'unlink-payment': { transfer: 'Payment marked as no transfer between your accounts', refund: 'Payment marked as no refund', receipt: 'Receipt of a payment removed', place: 'Place of a payment removed' },
+    },
+  },
 }
 
 /** The guides of Add data to statements. */
