@@ -6,6 +6,7 @@
   import { factsOf, type Family, familyOf, nameOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { dayOf, distanceText, fileName, isoOf, longDay, spanText } from '../words/format'
+  import { describeOrder, formatBookedPeriod } from '../logic/orders'
   import { describeAmount } from '../logic/payments'
   import { personId } from '../logic/people'
   import { sourceName } from '../logic/sources'
@@ -104,7 +105,9 @@
 <div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} {@attach first} data-testid="entry-card">
   <h2>{entry.cancelled ? `${w.people.cancelled}: ${title}` : title}</h2>
   {#if entry.payment}<p class="lead num">{describeAmount(entry.payment)}</p>{/if}
-  {#if !entry.wholeDay}<p class="dim num">{#if dayLink}{longDay(entryDay(entry, zone))},{/if} {[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
+  {#if entry.order && describeOrder(entry.order)}<p class="lead num">{describeOrder(entry.order)}</p>{/if}
+  {#if entry.order?.localStart}<p class="dim num">{formatBookedPeriod(entry.order)}</p>
+  {:else if !entry.wholeDay}<p class="dim num">{#if dayLink}{longDay(entryDay(entry, zone))},{/if} {[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if night}<NightChart {night} />{/if}
   {#if text && (family === 'note' || family === 'task')}<div class="text"><NoteText {text} /></div>

@@ -47,6 +47,7 @@ public final class FormatsBench implements Callable<Integer> {
             "outlook-msg",
             "outlook-pst",
             "photo",
+            "pkpass",
             "sound",
             "video");
 

@@ -17,7 +17,7 @@ public record StatedPrice(String amount, String currency) {
      * @param statedCurrency a code or symbol from another field, or empty
      */
     public static Optional<StatedPrice> parse(String text, String statedCurrency, Sink sink) {
-        return WrittenAmount.parse(text.strip().replaceFirst("[.,][-–]+", "")).flatMap(written -> {
+        return WrittenAmount.parse(removeDash(text.strip())).flatMap(written -> {
             String currency = Currencies.find(statedCurrency)
                     .or(() -> Currencies.find(written.currency()))
                     .or(() -> Currencies.assume(statedCurrency.isEmpty() ? written.currency() : statedCurrency, sink))
@@ -29,6 +29,11 @@ public record StatedPrice(String amount, String currency) {
             return written.readPreferring(hasThousands ? ',' : '.')
                     .map(value -> new StatedPrice(PaymentWriter.format(value.abs(), currency), currency));
         });
+    }
+
+    /** A dash stands for no cents, as in {@code 20,- €}. */
+    private static String removeDash(String text) {
+        return text.indexOf('-') < 0 && text.indexOf('–') < 0 ? text : text.replaceFirst("[.,][-–]+", "");
     }
 
     /** Adds the attributes {@code amount} and {@code currency}. */
