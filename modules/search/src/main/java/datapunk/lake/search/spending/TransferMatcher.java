@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the transfers between the user's own accounts.
@@ -30,9 +31,14 @@ final class TransferMatcher {
     /** The feeds whose accounts other statements name by the service, because they have no number. */
     private static final Set<String> SERVICES = Set.of(PAYPAL, "revolut");
 
-    /** Banks give the repayment of a card a type with the word "card", like a purchase. */
-    private static final Pattern REPAYMENT = Pattern.compile(
-            "(?i)karten-?abrechnung|abrechnung (kredit)?karte|kartenausgleich|repayment|autopay|credit ?card (bill|payment|settlement)");
+    /** Banks give the repayment of a card, and some a transfer too, the type of a card purchase. */
+    private static final Pattern NO_PURCHASE =
+            Pattern.compile("(?i)karten-?abrechnung|abrechnung (kredit)?karte|kartenausgleich|umbuchung"
+                    + "|repayment|autopay|credit ?card (bill|payment|settlement)|\\btransfer to\\b");
+
+    /** What older statements of PayPal have as the counterparty or type of their funding, withdrawals and conversions. */
+    private static final Pattern PAYPAL_BALANCE = Pattern.compile(
+            "(?i)bank account|(credit|debit) card|bankkonto|kreditkarte|currency conversion|währungsumrechnung");
 
     private static final Pattern EXCHANGE = Pattern.compile("(?i)exchange|(um)?tausch");
 
@@ -173,7 +179,7 @@ final class TransferMatcher {
     private static boolean isCardPurchase(BookedPayment payment) {
         return payment.isDebit()
                 && payment.method().equals("card")
-                && !REPAYMENT
+                && !NO_PURCHASE
                         .matcher(payment.type() + " " + payment.counterparty() + " " + payment.purpose())
                         .find();
     }
@@ -182,6 +188,7 @@ final class TransferMatcher {
     private static boolean isInternal(BookedPayment payment) {
         return payment.feed().equals(PAYPAL)
                 ? payment.method().equals("transfer")
+                        || Stream.of(payment.counterparty(), payment.type()).anyMatch(PAYPAL_BALANCE.asMatchPredicate())
                 : SERVICES.contains(payment.feed())
                         && EXCHANGE.matcher(payment.type()).matches();
     }

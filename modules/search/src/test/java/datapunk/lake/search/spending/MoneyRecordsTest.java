@@ -37,6 +37,8 @@ class MoneyRecordsTest {
             1 A -500 transfer Me, 2 A 500 transfer You                         | EXPENSE INCOME            | 500
             1 A -50 card Zara, 2 B 50 transfer Ida                             | EXPENSE INCOME            | 50
             1 A -50 card Kreditkartenabrechnung, 2 B 50 other Danke            | TRANSFER TRANSFER         | 0
+            1 A -50 card TRANSFER TO 12345678, 1 B 50 card TRANSFER FROM 99966633 | TRANSFER TRANSFER      | 0
+            1 PayPal -20 other Bank Account, 3 A 20 transfer PayPal Europe     | TRANSFER TRANSFER         | 0
             1 A -60 cash Atm                                                   | EXPENSE                   | 60
             1 A -70 transfer •••0002, 9 •••0002 1 other Interest               | TRANSFER INCOME           | 0
             1 A -70 transfer •••0003, 9 •••0002 1 other Interest               | EXPENSE INCOME            | 70
