@@ -10,6 +10,7 @@ import datapunk.lake.search.photo.AccountPhotos;
 import datapunk.lake.search.photo.PhotoEmbedder;
 import datapunk.lake.search.photo.PhotoEmbeddingUpdate;
 import datapunk.lake.search.photo.PhotoLibraries;
+import datapunk.lake.search.receipt.TotalFinder;
 import datapunk.lake.search.spending.MoneyCache;
 import datapunk.lake.search.vector.ActiveModel;
 import datapunk.lake.search.vector.Embedder;
@@ -42,7 +43,8 @@ final class Accounts {
     private final Map<Owner, Account> accounts = new ConcurrentHashMap<>();
 
     /** What search has of one account. */
-    record Account(AccountIndex index, RosterCache rosters, AccountPhotos photos, MoneyCache money) {}
+    record Account(
+            AccountIndex index, RosterCache rosters, AccountPhotos photos, MoneyCache money, TotalFinder totals) {}
 
     Accounts(Bus bus, Path folder, ActiveModel model, PhotoLibraries photos, Consumer<Owner> requestUpdate) {
         this.bus = bus;
@@ -60,7 +62,8 @@ final class Accounts {
                         new AccountIndex(new Feed(bus, owner), folder(owner), () -> requestUpdate.accept(owner)),
                         new RosterCache(),
                         photos.open(owner),
-                        new MoneyCache()));
+                        new MoneyCache(),
+                        new TotalFinder()));
     }
 
     EmbeddingUpdate.Outcome updateEmbeddings(Owner owner, Predicate<Embedder> mayEmbed, BooleanSupplier isStopped)

@@ -36,6 +36,7 @@ record CallerWork(Bus bus, Accounts accounts, MoneyQueries money, RequestThreads
                         account.index(),
                         account.rosters(),
                         account.photos(),
-                        () -> account.money().read(money, asker.owner(), scope)));
+                        () -> account.money().read(money, asker.owner(), scope),
+                        account.totals()));
     }
 }

@@ -71,12 +71,12 @@ class MoneyAnswersIT {
             What did my trip to Japan cost? | 2400 JPY, 12.50 EUR; JPY=2400 JPY, EUR=12.50 EUR; payments; 1 without place
             How many euros did I spend per day in Japan? | 3.13 EUR; payments; 2 without place
             How much did I spend at Great Bakery? | 27.00 EUR; payments; 1 without place
-            In which month did I spend most? | 2019-04=735.50 EUR, 2019-03=50.30 EUR, 2019-05=4.00 EUR, 2019-04=2400 JPY; payments
+            In which month did I spend most? | 2019-04=736.50 EUR, 2019-03=50.30 EUR, 2019-05=4.00 EUR, 2019-04=2400 JPY; payments
             my largest payment | 700.00 EUR, 1500 JPY; Landlord=700.00 EUR, Konbini=1500 JPY; payments
             my largest payment in March 2019 | 50.00 EUR; 2019-03-15; Shoe Palace; payments
-            Did I spend more in March or April 2019? | 2019-03=50.30 EUR, 2019-04=735.50 EUR, 2019-03=0 JPY, 2019-04=2400 JPY; payments
+            Did I spend more in March or April 2019? | 2019-03=50.30 EUR, 2019-04=736.50 EUR, 2019-03=0 JPY, 2019-04=2400 JPY; payments
             How many payments over 100 euros did I make? | value 1; payments
-            On how many days did I spend at least 0.20 euros? | value 6; payments
+            On how many days did I spend at least 0.20 euros? | value 7; payments
             How much did I spend in 2018? | NO_DATA
             How much did I spend in Italy? | NO_MATCH
             How much did the hotel in Tokyo cost? | value 300.10; 300.10 EUR; texts

@@ -37,7 +37,8 @@ final class SubjectCheck {
             case NOTES -> List.of(KindGroup.DOCUMENTS);
             case ENCOUNTERS -> List.of(KindGroup.APPOINTMENTS, KindGroup.PHOTOS);
             case BIRTHDAYS -> List.of(KindGroup.CONTACTS);
-            case SPENDING, PURCHASES -> List.of(KindGroup.MONEY);
+            case SPENDING -> List.of(KindGroup.MONEY);
+            case PURCHASES -> List.of(KindGroup.BOOKINGS);
         };
     }
 
@@ -45,7 +46,7 @@ final class SubjectCheck {
         String parameters = switch (subject) {
             case COUNTRIES -> "operation=rank";
             case HEALTH -> "operation=last&kind=weight";
-            case PURCHASES -> "operation=last&kind=order";
+            case PURCHASES -> "operation=last&kind=event";
             default -> "operation=last";
         };
         return Request.of(

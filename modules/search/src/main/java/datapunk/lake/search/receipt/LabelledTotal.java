@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,11 @@ public final class LabelledTotal {
     private static final Pattern ANY_AMOUNT = Pattern.compile("(?iu)" + AMOUNT);
     private static final Pattern RATE =
             Pattern.compile("(?iu)\\h?(?:/|(?:a|per|pro|je|each) (?:day|night|person|tag|nacht)|off\\b|or more)");
+    private static final Keywords LABEL_STARTS =
+            new Keywords("total, amount, price, you, gesamt-, summe, end-, rechnungs-, zahlbetrag, bestellsumme");
+    private static final Pattern DIGITS = Pattern.compile("\\d[\\d.,'’\\h]{0,20}");
+
+    /** The characters around an amount in which its currency or a qualifier can be. */
     private static final int CONTEXT = 20;
 
     /** Some codes are English words, as in "TOTAL 3 ALL". */
@@ -84,7 +90,7 @@ public final class LabelledTotal {
     /** Returns the total of a text, unless it has none or several different ones. */
     public static Optional<Price> find(String text) {
         Set<Price> totals = new HashSet<>();
-        for (Matcher total = TOTAL.matcher(text); total.find(); ) {
+        for (MatchResult total : LABEL_STARTS.match(TOTAL, text).toList()) {
             boolean isPart = QUALIFIER
                     .matcher(text)
                     .region(Math.max(0, total.start() - CONTEXT), total.start())
@@ -99,21 +105,26 @@ public final class LabelledTotal {
 
     /** Finds where the first total ends. What follows is usually a footer. */
     static int findEnd(String text) {
-        Matcher total = TOTAL.matcher(text);
-        return total.find() ? total.end() : 0;
+        return LABEL_STARTS.match(TOTAL, text).findFirst().map(MatchResult::end).orElse(0);
     }
 
     /** Lists the different amounts of a text that have a currency, with or without a label. */
     static Set<Price> listAmounts(String text) {
         Set<Price> amounts = new HashSet<>();
-        for (Matcher amount = ANY_AMOUNT.matcher(text); amount.find(); ) {
-            read(amount, text).ifPresent(amounts::add);
+        Matcher amount = ANY_AMOUNT.matcher(text).useTransparentBounds(true);
+        for (Matcher digits = DIGITS.matcher(text); digits.find(); ) {
+            amount.region(Math.max(0, digits.start() - CONTEXT), Math.min(text.length(), digits.end() + CONTEXT));
+            while (amount.find() && amount.start() < digits.end()) {
+                if (amount.end() > digits.start()) {
+                    read(amount, text).ifPresent(amounts::add);
+                }
+            }
         }
         return amounts;
     }
 
     /** A last mark before one or two digits is the decimal mark, and every other one separates thousands. */
-    private static Optional<Price> read(Matcher amount, String text) {
+    private static Optional<Price> read(MatchResult amount, String text) {
         boolean isBefore = amount.group("before") != null;
         String written = amount.group(isBefore ? "before" : "after").toUpperCase(Locale.ROOT);
         Matcher dollar = DOLLAR_CODE.matcher(text).region(amount.end(), text.length());

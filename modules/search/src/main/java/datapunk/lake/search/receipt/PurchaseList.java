@@ -78,9 +78,9 @@ public final class PurchaseList {
     }
 
     /** Lists the purchases that are not cancelled. The records are those that the caller may read. */
-    public static List<Purchase> read(List<Booking> bookings, List<Order> orders, CallerRecords records)
-            throws IOException {
-        return new PurchaseList(bookings, orders, TotalFinder.find(records)).list();
+    public static List<Purchase> read(
+            List<Booking> bookings, List<Order> orders, CallerRecords records, TotalFinder finder) throws IOException {
+        return new PurchaseList(bookings, orders, finder.find(records)).list();
     }
 
     List<Purchase> list() {

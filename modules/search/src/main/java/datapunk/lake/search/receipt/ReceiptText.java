@@ -8,8 +8,8 @@ import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,9 +35,9 @@ public record ReceiptText(String sender, String subject, String body) {
             "stornobestatigung",
             "stornierungsbestatigung");
 
-    private static final Pattern TRANSACTION = compile(
-            "\\b(?:booking|booked|reserv|confirm|order|receipt|invoice|purchase|paid|payment|ticket|bill\\b|your stay)"
-                    + "|buchung|gebucht|bestätig|bestell|quittung|rechnung|beleg|kauf|zahlung|bezahlt|fahrkarte|aufenthalt");
+    private static final Keywords TRANSACTION = new Keywords(
+            "book(ing|ed)-, reserv-, confirm-, order-, receipt, invoice, purchase-, paid, payment, ticket-, bill, your stay,"
+                    + " -buchung-, gebucht, -bestätig-, -bestell-, quittung, -rechnung-, -beleg, -kauf-, -zahlung-, bezahlt, fahrkarte-, aufenthalt");
 
     /** These are the subjects of adverts, of offers that were not taken, and of money that comes in. */
     private static final Pattern NO_PURCHASE = compile(
@@ -45,8 +45,8 @@ public record ReceiptText(String sender, String subject, String body) {
                     + "|reminder to pay|you(?:.ve| have)? (?:sold|received)|(?:complete|finish) your|still (?:interested|looking|available)|price (?:alert|drop))\\b|% off|rabatt"
                     + "|angebot|warenkorb|voranschlag|gutschrift|erstattung|gehalt|kontoauszug|verkauft|mahnung");
 
-    private static final Pattern ADVERT = compile(
-            "\\b(?:unsubscribe|newsletter|(?:book|buy|order|shop) (?:now|today)|abbestellen|jetzt (?:buchen|kaufen|bestellen))\\b");
+    private static final Keywords ADVERT = new Keywords(
+            "unsubscribe, newsletter, (book|buy|order|shop) (now|today), abbestellen, jetzt (buchen|kaufen|bestellen)");
     private static final Pattern CANCELLED_SUBJECT = compile(
             "(?<!free )(?<!kostenlose )\\b(?:cancell?ed|cancellation(?! (?:policy|deadline|period))|storniert\\b|storn(?:o|ierungs)bestätigung|stornierung\\b)");
     private static final Pattern CANCELLED_BODY = compile(
@@ -70,30 +70,31 @@ public record ReceiptText(String sender, String subject, String body) {
                     "(?<!(?:booked|paid|issued|ordered|placed|due|gebucht|bezahlt|bestellt) )\\b(?:on|from|am|vom) (?:\\p{L}{2,10}\\.?,? )??"
                             + DATE));
     private static final String NAME = "(?-i:\\p{Lu}[\\p{L}’'-]+(?: \\p{Lu}[\\p{L}’'-]+){0,2})";
-    private static final String LODGING =
-            "(?:hotel|hostel|pension|guest ?house|gästehaus|gasthof|ryokan|resort|motel|inn|lodge|apartments?)";
+    private static final String LODGINGS =
+            "hotel, hostel, pension, guest house, guesthouse, gästehaus, gasthof, ryokan, resort, motel, inn, lodge, apartment";
+    private static final String LODGING = "(?:" + LODGINGS.replace(", ", "|") + ")";
     private static final Pattern VENUE = compile("\\b(?:at|im|in der|ins|to|für das) (?:the )?((?=\\p{Lu})(?:" + NAME
             + " )?" + LODGING + "\\b(?: " + NAME + ")?)");
     private static final Pattern DESTINATION = compile("(?:\\b(?:to|nach)|→) (" + NAME + ")");
     private static final Pattern POSTAL_TOWN = compile("(?:^|,|\\n) ?\\d{4,5}(?:-\\d{3})? (" + NAME + ")");
-    private static final Pattern ORDER = compile("\\border\\b|bestell");
-    private static final Pattern BOOKING = compile("\\b(?:booking|reservation|buchung|reservierung)");
-    private static final Pattern STAY =
-            compile("(?s)\\b(?:check[ -]?out|anreise|\\d nights?|\\d nächte)\\b|\\barrival\\b.{1,200}\\bdeparture\\b");
-    private static final Map<PurchaseKind, Pattern> KINDS = new EnumMap<>(Map.of(
+    private static final Keywords ORDER = new Keywords("order, -bestell-");
+    private static final Keywords BOOKING = new Keywords("booking-, reservation-, buchung-, reservierung-");
+    private static final Keywords STAY = new Keywords("check(-| |)out, departure, anreise-, abreise-, nights, nächte");
+    private static final Keywords CANCELLATION = new Keywords("cancelled, canceled, storniert");
+    private static final Keywords REFERENCE_STARTS = new Keywords(
+            "booking, reserv-, confirmation, order, invoice, ref-, pnr, buchung-, bestell-, bestätigung-, auftrag-, rechnung-");
+    private static final Map<PurchaseKind, Keywords> KINDS = new EnumMap<>(Map.of(
             PurchaseKind.HOTEL,
-                    compile(
-                            "\\b(?:" + LODGING
-                                    + "|accommodation|your stay|(?:double|single|twin) room|airbnb)\\b|unterkunft|übernachtung|zimmer\\b|ferienwohnung|hotel(?:buchung|rechnung|reservierung)"),
+                    new Keywords(LODGINGS + ", accommodation, your stay, (double|single|twin) room, airbnb, unterkunft,"
+                            + " übernachtung-, -zimmer, ferienwohnung, hotel(buchung|rechnung|reservierung)"),
             PurchaseKind.FLIGHT,
-                    compile(
-                            "\\b(?:flights?|air(?:lines?|ways)|flug|flüge|(?:hin|rück|ab)flug|flug(?:ticket|buchung|nummer))\\b"),
-            PurchaseKind.TRAIN,
-                    compile("\\b(?:train|rail|railways?|zug|bahn|(?:zug|bahn)(?:ticket|fahrt|fahrkarte))\\b"),
-            PurchaseKind.BUS, compile("\\b(?:bus|coach ticket|fernbus|flixbus|bus(?:ticket|fahrt))\\b"),
-            PurchaseKind.CAR, compile("\\b(?:(?:rental|hire) car|car (?:rental|hire)|mietwagen|autovermietung)"),
+                    new Keywords(
+                            "flight[s], air(line|lines|ways), [hin|rück|ab]flug, flüge, flug(ticket|buchung|nummer)"),
+            PurchaseKind.TRAIN, new Keywords("train, rail[way|ways], (zug|bahn)[ticket|fahrt|fahrkarte]"),
+            PurchaseKind.BUS, new Keywords("[fern|flix]bus, coach ticket, bus(ticket|fahrt)"),
+            PurchaseKind.CAR, new Keywords("(rental|hire) car, car (rental|hire), mietwagen-, autovermietung"),
             PurchaseKind.EVENT,
-                    compile("\\b(?:concert|festival|theatre|theater|konzert|veranstaltung|eintrittskarte)")));
+                    new Keywords("concert-, festival, theatre, theater-, konzert-, veranstaltung, eintrittskarte-")));
 
     private static Pattern compile(String expression) {
         return Pattern.compile("(?iU)" + expression);
@@ -101,25 +102,28 @@ public record ReceiptText(String sender, String subject, String body) {
 
     /** Finds what was paid. An advert or an offer has no such total, and neither has a text that names no transaction. */
     public Optional<Price> findTotal() {
-        boolean isPurchase = TRANSACTION.matcher(subject + "\n" + body).find()
-                && !NO_PURCHASE.matcher(subject).find()
-                && (!ADVERT.matcher(body).find() || !findReference().isEmpty());
-        return isPurchase ? LabelledTotal.find(body) : Optional.empty();
+        return LabelledTotal.find(body)
+                .filter(_ -> TRANSACTION.occurIn(subject + "\n" + body)
+                        && !NO_PURCHASE.matcher(subject).find()
+                        && (!ADVERT.occurIn(body) || !findReference().isEmpty()));
     }
 
     /** Whether it says that something has been cancelled, and not only that it could be. */
     public boolean isCancellation() {
         return CANCELLED_SUBJECT.matcher(subject).find()
-                || CANCELLED_BODY
-                        .matcher(body)
-                        .results()
-                        .anyMatch(found -> !body.substring(Math.max(0, found.start() - 60), found.start())
-                                .matches("(?isU).*\\b(?:if|once|when|unless|falls|wenn|sobald)\\b[^.]*"));
+                || (CANCELLATION.occurIn(body)
+                        && CANCELLED_BODY
+                                .matcher(body)
+                                .results()
+                                .anyMatch(found -> !body.substring(Math.max(0, found.start() - 60), found.start())
+                                        .matches("(?isU).*\\b(?:if|once|when|unless|falls|wenn|sobald)\\b[^.]*")));
     }
 
     /** Finds the first number of a booking or order. */
     public String findReference() {
-        return findGroups(REFERENCE, subject + "\n" + body)
+        return REFERENCE_STARTS
+                .match(REFERENCE, subject + "\n" + body)
+                .map(found -> found.group(1))
                 .filter(code -> !code.matches("\\d{4}-\\d\\d-\\d\\d|(?:19|20)\\d\\d|NUMBER|NUMMER|STATUS|AMOUNT"))
                 .findFirst()
                 .orElse("");
@@ -130,24 +134,23 @@ public record ReceiptText(String sender, String subject, String body) {
         String text = subject + "\n" + sender + "\n" + body;
         PurchaseKind kind = PurchaseKind.ORDER;
         int earliest = text.length();
-        for (Map.Entry<PurchaseKind, Pattern> words : KINDS.entrySet()) {
-            Matcher word = words.getValue().matcher(text);
-            if (word.find() && word.start() < earliest) {
-                earliest = word.start();
+        for (Map.Entry<PurchaseKind, Keywords> words : KINDS.entrySet()) {
+            NavigableSet<Integer> starts = words.getValue().listStarts(text).headSet(earliest, false);
+            if (!starts.isEmpty()) {
+                earliest = starts.first();
                 kind = words.getKey();
             }
         }
         if (kind == PurchaseKind.ORDER) {
-            boolean isStay = STAY.matcher(text).find()
-                    && findFirstDay(PurchaseKind.HOTEL).isPresent();
+            boolean isStay =
+                    STAY.occurIn(text) && findFirstDay(PurchaseKind.HOTEL).isPresent();
             kind = isStay ? PurchaseKind.HOTEL : PurchaseKind.BOOKING;
         }
         boolean isInHeading = earliest < subject.length() + 1 + sender.length();
         boolean hasDay = kind != PurchaseKind.BOOKING && findFirstDay(kind).isPresent();
         boolean isOrder = isInHeading
-                ? !hasDay && ORDER.matcher(subject).find()
-                : ORDER.matcher(text).region(0, earliest).find()
-                        || (!hasDay && !BOOKING.matcher(text).find());
+                ? !hasDay && ORDER.occurIn(subject)
+                : ORDER.occurIn(text.substring(0, earliest)) || (!hasDay && !BOOKING.occurIn(text));
         return isOrder ? PurchaseKind.ORDER : kind;
     }
 

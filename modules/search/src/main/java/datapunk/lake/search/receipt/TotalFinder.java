@@ -8,11 +8,15 @@ import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.query.CallerRecords;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,8 +25,12 @@ import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.PhraseQuery;
 
-/** Finds the emails and documents with a total or a cancellation, among those that a caller may read. */
-final class TotalFinder {
+/**
+ * Finds the emails and documents with a total or a cancellation, among those that a caller may read. It keeps what it
+ * has read of an account's texts until the heap runs short, but the index decides each time which of them count.
+ * Thread-safe.
+ */
+public final class TotalFinder {
     /** What the user wrote is no receipt of theirs, and neither is an advert. */
     private static final Set<String> OTHER_LABELS = Set.of(
             "Sent",
@@ -40,25 +48,36 @@ final class TotalFinder {
     /** A longer text is a report, a contract or a book. */
     private static final int MAX_CHARS = 50_000;
 
-    private TotalFinder() {}
+    /** The results of the latest request, by the versions of their records. */
+    private SoftReference<Map<Long, Optional<StatedTotal>>> kept = new SoftReference<>(Map.of());
 
     /** Lists them, the oldest first. */
-    static List<StatedTotal> find(CallerRecords records) throws IOException {
+    synchronized List<StatedTotal> find(CallerRecords records) throws IOException {
         long kinds = Kinds.of(ObservationKind.MESSAGE.code()) | Kinds.of(ObservationKind.DOCUMENT.code());
         var query = new BooleanQuery.Builder();
         Stream.concat(LabelledTotal.KEY_PHRASES.stream(), ReceiptText.CANCELLATION_WORDS.stream())
                 .forEach(phrase -> query.add(new PhraseQuery(Documents.WORDS, phrase.split(" ", -1)), Occur.SHOULD));
-        List<Integer> docs = new ArrayList<>();
+        Map<Long, Optional<StatedTotal>> known = Objects.requireNonNullElse(kept.get(), Map.of());
+        Map<Long, Optional<StatedTotal>> current = new HashMap<>();
+        List<Integer> unread = new ArrayList<>();
         records.forEachNumbered(query.build(), (doc, columns) -> {
             if ((kinds & (1L << columns.kind())) != 0) {
-                docs.add(doc);
+                Optional<StatedTotal> total = known.get(columns.version());
+                if (total == null) {
+                    unread.add(doc);
+                } else {
+                    current.put(columns.version(), total);
+                }
             }
         });
-        List<StatedTotal> found = new ArrayList<>();
-        records.snapshot().load(docs, true, (_, item) -> read(item).ifPresent(found::add));
-        found.sort(Comparator.comparingLong((StatedTotal total) -> total.id().time())
-                .thenComparing(total -> total.id().item()));
-        return found;
+        records.snapshot().load(unread, true, (_, item) -> current.put(item.version(), read(item)));
+        kept = new SoftReference<>(current);
+        return current.values().stream()
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparingLong(
+                                (StatedTotal total) -> total.id().time())
+                        .thenComparing(total -> total.id().item()))
+                .toList();
     }
 
     private static Optional<StatedTotal> read(FeedItem item) {

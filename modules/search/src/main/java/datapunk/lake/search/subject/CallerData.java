@@ -21,6 +21,7 @@ import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Search;
 import datapunk.lake.search.receipt.Purchase;
 import datapunk.lake.search.receipt.PurchaseList;
+import datapunk.lake.search.receipt.TotalFinder;
 import datapunk.lake.search.spending.MoneyRecords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,6 +50,7 @@ public final class CallerData implements Closeable {
     private final RosterCache rosters;
     private final AccountPhotos photos;
     private final Supplier<MoneyRecords> currentMoney;
+    private final TotalFinder totals;
     private final Map<String, Optional<FixedBitSet>> photosShowing = new HashMap<>();
     private final Map<Long, Map<String, JsonObject>> agendas = new HashMap<>();
     private @Nullable IndexSnapshot snapshot;
@@ -60,7 +62,11 @@ public final class CallerData implements Closeable {
 
     /** What search has of one account. */
     public record Sources(
-            AccountIndex index, RosterCache rosters, AccountPhotos photos, Supplier<MoneyRecords> money) {}
+            AccountIndex index,
+            RosterCache rosters,
+            AccountPhotos photos,
+            Supplier<MoneyRecords> money,
+            TotalFinder totals) {}
 
     /** The data of the asker's account. */
     public CallerData(Asker asker, CachedJsonReader reader, Sources sources) {
@@ -70,6 +76,7 @@ public final class CallerData implements Closeable {
         rosters = sources.rosters();
         photos = sources.photos();
         currentMoney = sources.money();
+        totals = sources.totals();
     }
 
     /** Who asks. */
@@ -125,7 +132,7 @@ public final class CallerData implements Closeable {
         if (purchases == null) {
             purchases = PurchaseFacts.GROUPS.stream().noneMatch(this::allows)
                     ? List.of()
-                    : PurchaseList.read(readBookings(), readOrders(), openIndex()).stream()
+                    : PurchaseList.read(readBookings(), readOrders(), openIndex(), totals).stream()
                             .filter(purchase -> allows(purchase.kind().findGroup()))
                             .toList();
         }

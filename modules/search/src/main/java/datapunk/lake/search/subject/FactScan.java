@@ -160,7 +160,7 @@ public final class FactScan {
     public Gaps describeGaps(int withoutMeasure) {
         int recordsWithoutValue = withoutMeasure + limits.countUntested() + untestedInInnerScan;
         RecordedDays needed = rules.isDaily() || query.subject() == Subject.HOMES ? recorded : timeline.recorded;
-        return (rules.isDaily() || SubjectRules.needsLocation(query))
+        return (rules.isDaily() || (SubjectRules.needsLocation(query) && query.subject() != Subject.PURCHASES))
                         && !needed.select(query).isEmpty()
                 ? needed.describeGaps(query, findToday(), this::isRelated, recordsWithoutValue)
                 : new Gaps(0, recordsWithoutValue, Optional.empty(), Optional.empty());

@@ -129,10 +129,11 @@ public final class RelatedTimes {
         if (isDuring && isVisit && fact.end() > fact.start()) {
             return cut(fact);
         }
-        // A trip has the payments and bookings of its days, as on its own page.
+        // A trip has the bookings of its days, since their stated times are often wrong.
         if (isDuring
                 && (fact.lacksTime()
-                        || (query.subject().isMoney() && relation.related().subject() == Subject.TRIPS))) {
+                        || (query.subject() == Subject.PURCHASES
+                                && relation.related().subject() == Subject.TRIPS))) {
             return Optional.of(fact).filter(_ -> coveredDays.contains(fact.day().toEpochDay()));
         }
         boolean isWanted = query.subject() == Subject.HOMES
