@@ -31,10 +31,10 @@ import org.opentest4j.TestAbortedException;
 /** A lake with two members who have data of every kind, an administrator who has none, and a receiver of webhooks. */
 final class Household implements AutoCloseable {
     private static final String ANNA =
-            "word=Xanthippe year=2016 steps=4321 day=05 tileX=268 tileY=166 indexed=25 zone=Europe/Lisbon town=Bremen lat=53.0793 lon=8.8017"
+            "word=Xanthippe year=2016 steps=4321 day=05 tileX=268 tileY=166 indexed=26 zone=Europe/Lisbon town=Bremen lat=53.0793 lon=8.8017"
                     + " awayTown=Lisbon awayCountry=Portugal awayLat=38.7213 awayLon=-9.1393 lastTopic=appointments";
     private static final String BEN =
-            "word=Quasimodo year=2017 steps=5678 day=06 tileX=263 tileY=168 indexed=27 zone=Europe/Helsinki town=Utrecht lat=52.0913 lon=5.1219"
+            "word=Quasimodo year=2017 steps=5678 day=06 tileX=263 tileY=168 indexed=28 zone=Europe/Helsinki town=Utrecht lat=52.0913 lon=5.1219"
                     + " awayTown=Helsinki awayCountry=Finland awayLat=60.1713 awayLon=24.9417 lastTopic=tasks";
 
     private static final String ADMINISTRATOR = "word=Wenceslas town=Vienna lat=48.2083 lon=16.3731 day=07"

@@ -77,6 +77,10 @@ final class Life {
             To: pen@example.org
             Date: 4 Apr 2019 11:00:00 +0000
             Subject: A postcard
+            Content-Type: text/html
+
+            <script type="application/ld+json">{"@type": "EventReservation", "reservationNumber": "R1",
+            "reservationFor": {"name": "Concert of {word}", "startDate": "2019-04-04T19:00:00Z"}}</script>
 
             """;
     private static final String CARD = """

@@ -42,6 +42,7 @@ final class ReadCases {
             GET /api/payments | Bakery of {word}
             GET /api/payments?q=bakery&currency=EUR | 'moneyOut':'-{steps}.50'
             GET /api/payments/{payment}/links | 'amount':'{steps}.50'
+            GET /api/bookings | Concert of {word}
             GET /api/spending | Bakery of {word}
             GET /api/search?q=ramen | {word}
             GET /api/search?person=holm | {word}
