@@ -58,6 +58,7 @@ class MarksAcrossOptionsIT {
      * same classes as photos and CSV files.
      */
     private static final Set<String> NOT_COVERED = Set.of(
+            "amazon-orders",
             "google-fit-daily",
             "google-youtube-comments",
             "google-youtube-lists",

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * readers now, nothing enters it any more. It has to end empty then, or the lake would keep them as documents too.
  */
 public final class EarlierDocuments {
-    /** The media in an office file that was unpacked like an archive. They are part of its document now. */
+    /** The media in an office file or a Wallet pass that was unpacked like an archive. It is read as one file now. */
     private static final Pattern EMBEDDED =
-            Pattern.compile("(?i)\\.((doc|xls|ppt)[xm]|od[tsp]|epub)!/\\* \\((photo|video|sound)\\)$");
+            Pattern.compile("(?i)\\.((doc|xls|ppt)[xm]|od[tsp]|epub|pkpass)!/\\* \\((photo|video|sound)\\)$");
 
     private EarlierDocuments() {}
 

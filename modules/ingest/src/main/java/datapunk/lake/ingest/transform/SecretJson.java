@@ -13,6 +13,10 @@ final class SecretJson {
 
     private static final String[][] VALUES = {{}, {}, {}, {"val"}, {"text", "data"}, {"value"}, {}, {"content"}};
     private static final int LONGEST_NAME = 40;
+
+    /** The ID of an item begins with the empty high bytes of its time. */
+    private static final String EMAIL_ID = "\"email\":\"AAA";
+
     /** Shorter texts, such as "STILL", have no room for a secret and its name. */
     private static final int SHORTEST = 7;
 
@@ -137,8 +141,14 @@ final class SecretJson {
         return false;
     }
 
-    /** Whether the text that begins here is that of an {@code …Id} or {@code …Tag}: some have a check digit by chance. */
+    /**
+     * Whether the text that begins here is that of an {@code …Id} or {@code …Tag}, or the ID of a booking's email. Some
+     * have a check digit or the prefix of a token by chance.
+     */
     private boolean isIdentifier(int quote) {
+        if (in.startsWith(EMAIL_ID, quote - EMAIL_ID.indexOf(':') - 1)) {
+            return true;
+        }
         return quote > 4
                 && in.charAt(quote - 1) == ':'
                 && (in.regionMatches(true, quote - 4, "id", 0, 2) || in.regionMatches(true, quote - 5, "tag", 0, 3));

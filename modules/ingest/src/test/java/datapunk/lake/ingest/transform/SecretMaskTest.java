@@ -23,6 +23,12 @@ class SecretMaskTest {
     }
 
     @Test
+    void theIdOfABookingsEmailMayLookLikeAToken() {
+        String json = "{\"email\":\"AAAB5S_Nke_sk-XIKJVxODs4aQTOILXJ\"}";
+        assertEquals(json, SecretMask.json(json));
+    }
+
+    @Test
     void passwordsAreKnownByTheWordBeforeThem() {
         assertText("Wifi password: ••• for guests", "Wifi password: hunter2 for guests");
         assertText("Passwort:•••\nTür 3", "Passwort:geh,heim!\nTür 3");
