@@ -32,6 +32,7 @@ final class JapanTrip {
     private static final String REVOLUT = """
             Type,Product,Started Date,Completed Date,Description,Amount,Fee,Currency,State,Balance
             EXCHANGE,Current,2024-04-08 10:00:00,2024-04-08 10:00:00,Exchanged to EUR,-500,0,JPY,COMPLETED,9500
+            CARD_PAYMENT,Current,2024-04-17 19:30:00,2024-04-18 09:00:00,Late Shop,-5.00,0,EUR,COMPLETED,20
             CARD_PAYMENT,Current,2024-04-14 07:30:00,2024-04-15 09:00:00,Lawson,-650,0,JPY,COMPLETED,8850
             """;
 

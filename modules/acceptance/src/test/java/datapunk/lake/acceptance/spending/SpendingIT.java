@@ -68,6 +68,7 @@ class SpendingIT {
                                 "TEA HOUSE 30.00 JP null",
                                 "HOTEL KAMO 300.00 JP Hotel Kamo",
                                 "Lawson 650 JP Station Inn",
+                                "Late Shop 5.00 DE Place in Leipzig",
                                 "AMZN Mktp DE 25.00",
                                 "RAMEN ICHI 7.50 JP null",
                                 "Hausverwaltung 850.00",
@@ -87,6 +88,7 @@ class SpendingIT {
                         .sorted()
                         .toList());
         assertEquals(List.of("337.50 EUR", "650 JPY"), addUp(user, TRIP));
+        assertEquals(addUp(user, TRIP), askAboutTrip());
         assertEquals(2, user.get(TRIP).getInteger("withoutPlace"));
         String market = readLinks(user, "corner").getJsonObject("place").getString("id");
         assertEquals(List.of("50.00 EUR"), addUp(user, "/api/spending?place=" + market));
@@ -126,11 +128,13 @@ class SpendingIT {
         String flight = findId("nippon");
         List<String> undo = List.of(
                 correct("link-payment", flight, "'link':'place','at':'2024-04-11T03:00:00Z'"),
+                correct("link-payment", findId("late"), "'link':'place','at':'2024-04-11T03:00:00Z'"),
                 correct("unlink-payment", findId("ramen"), "'link':'place'"),
                 correct("unlink-payment", findId("tea+house"), "'link':'refund'"),
                 correct("link-payment", findId("kamo"), "'link':'transfer'"),
                 correct("unlink-payment", findId("radhaus"), "'link':'receipt'"));
-        assertEquals(List.of("940.00 EUR", "650 JPY"), addUp(user, TRIP));
+        assertEquals(List.of("945.00 EUR", "650 JPY"), addUp(user, TRIP));
+        assertEquals(addUp(user, TRIP), askAboutTrip());
         assertEquals("", describeReceipt(user, "radhaus"));
         assertEquals(List.of("transfer"), list(user.get("/api/payments?q=kamo"), "payments", "role"));
         undo.forEach(id -> assertEquals(
@@ -154,6 +158,11 @@ class SpendingIT {
 
     private static List<String> addUp(PaymentAccount account, String path) {
         return list(account.get(path), "amounts", "amount", "currency");
+    }
+
+    private static List<String> askAboutTrip() {
+        JsonObject found = user.get("/api/search?q=how+much+did+I+spend+on+my+trip+to+Japan");
+        return list(found.getJsonObject("answer"), "amounts", "amount", "currency");
     }
 
     private static String findId(String words) {

@@ -56,7 +56,7 @@ class SpendingPagesIT extends BrowserTestCase {
             assertThat(session.byTestId("period-spending")).containsText("€50.00");
             session.byTestId("period-spending").scrollIntoViewIfNeeded();
             session.checkPage("place-payments");
-            assertThat(session.go("#/years/2024").byTestId("period-spending")).containsText("€2,212.40");
+            assertThat(session.go("#/years/2024").byTestId("period-spending")).containsText("€2,217.40");
             session.byTestId("period-spending").scrollIntoViewIfNeeded();
             session.checkPage("year-spending");
             assertThat(session.go("#/today").byTestId("booking"))

@@ -4,9 +4,11 @@ import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.search.SpendingApi.AddUp;
 import datapunk.lake.bus.search.SpendingApi.ListedExpense;
 import datapunk.lake.bus.search.SpendingApi.Spending;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
+import datapunk.lake.search.subject.AnchorReader;
 import datapunk.lake.search.subject.CallerData;
 import datapunk.lake.search.subject.Expense;
 import datapunk.lake.search.subject.ExpenseReader;
@@ -19,9 +21,14 @@ public final class SpendingReport {
 
     /** Adds up the expenses of a request. Blocks. */
     public static Spending addUp(CallerData data, AddUp request) {
+        Period away = request.from()
+                .filter(_ -> request.isTrip())
+                .map(first -> AnchorReader.readTripTimes(data).get(first))
+                .orElse(Period.ALWAYS);
         List<Expense> ofDays = new ExpenseReader(data, request.from(), request.to())
                 .list().stream()
                         .filter(expense -> includes(request, request.isTrip() ? expense.siteDay() : expense.day()))
+                        .filter(expense -> !expense.hasTimeAtSite() || away.contains(expense.start()))
                         .toList();
         List<Expense> selected = ofDays.stream()
                 .filter(expense -> !request.isTrip() || expense.hasSite())

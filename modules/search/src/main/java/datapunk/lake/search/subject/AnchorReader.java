@@ -28,23 +28,27 @@ public final class AnchorReader {
     private final TimelineOutline timeline;
 
     /** The facts of trips have only days, so the times of leaving and returning are read separately. */
-    private final Map<LocalDate, Period> tripsByFirstDay = new HashMap<>();
+    private final Map<LocalDate, Period> tripsByFirstDay;
 
     /** A reader for the facts of a scan. */
     public AnchorReader(FactScan scan) {
         query = scan.query;
         timeline = scan.timeline;
-        if (query.subject() == Subject.TRIPS) {
-            var all = new Question.Life(
-                    scan.data.asker().owner(), LifePart.TRIPS, Period.ALWAYS, MAX_TRIPS, Optional.empty());
-            for (JsonObject trip : CallerData.listObjects(scan.data.read(all), "trips")) {
-                tripsByFirstDay.put(
-                        LocalDate.parse(trip.getString("first_day")),
-                        new Period(
-                                trip.getInstant("start").toEpochMilli(),
-                                trip.getInstant("end").toEpochMilli()));
-            }
+        tripsByFirstDay = query.subject() == Subject.TRIPS ? readTripTimes(scan.data) : Map.of();
+    }
+
+    /** Reads when the user left and returned, by the first day of each trip. */
+    public static Map<LocalDate, Period> readTripTimes(CallerData data) {
+        var all = new Question.Life(data.asker().owner(), LifePart.TRIPS, Period.ALWAYS, MAX_TRIPS, Optional.empty());
+        Map<LocalDate, Period> times = new HashMap<>();
+        for (JsonObject trip : CallerData.listObjects(data.read(all), "trips")) {
+            times.put(
+                    LocalDate.parse(trip.getString("first_day")),
+                    new Period(
+                            trip.getInstant("start").toEpochMilli(),
+                            trip.getInstant("end").toEpochMilli()));
         }
+        return times;
     }
 
     /** Describes a fact that has a date. */

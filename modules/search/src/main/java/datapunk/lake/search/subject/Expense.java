@@ -20,6 +20,11 @@ public record Expense(BookedPayment payment, LocalDate day, long start, Price ne
         return payment.timing() != BookedPayment.Timing.DAY;
     }
 
+    /** Whether its time says when the user was at its site. It does not for a hotel that was paid in advance. */
+    public boolean hasTimeAtSite() {
+        return hasTime() && siteDay.equals(day);
+    }
+
     /** Whether it has a place, town or country. */
     public boolean hasSite() {
         return !site.equals(Site.UNKNOWN);

@@ -91,15 +91,18 @@ public final class ExpenseReader {
         return new Expense(payment, day, start, money.computeNet(payment), location.site(), location.day());
     }
 
-    /** The zone of a first guess is corrected once, because the user may have been in another at that time. */
+    /** A day of travel has several zones. The one applies in which the user was at a stay when its clocks showed this time. */
     private long convertWallClock(long stored) {
         LocalDateTime clock = LocalDateTime.ofInstant(Instant.ofEpochMilli(stored), ZoneOffset.UTC);
-        long guess = clock.atZone(timeline.findZone(stored, Site.UNKNOWN))
-                .toInstant()
-                .toEpochMilli();
-        return clock.atZone(timeline.findZone(guess, timeline.locate(guess)))
-                .toInstant()
-                .toEpochMilli();
+        for (TimelineOutline.Stay stay : timeline.listStays(clock.toLocalDate())) {
+            long time = clock.atZone(timeline.findZone(stay.start(), stay.site()))
+                    .toInstant()
+                    .toEpochMilli();
+            if (time >= stay.start() && time <= stay.end()) {
+                return time;
+            }
+        }
+        return clock.atZone(timeline.findZone(stored, Site.UNKNOWN)).toInstant().toEpochMilli();
     }
 
     private Optional<Location> locate(BookedPayment payment, LocalDate day, long start) {

@@ -106,7 +106,10 @@ public final class SpendingFacts {
                         Optional.of(payment.id()),
                         Map.of(),
                         Map.of())
-                .withCost(new Fact.Cost(Optional.of(expense.net()), HistoryAnswer.Source.PAYMENTS, expense.hasTime()));
+                .withCost(new Fact.Cost(
+                        Optional.of(expense.net()),
+                        HistoryAnswer.Source.PAYMENTS,
+                        isOnTrip ? expense.hasTimeAtSite() : expense.hasTime()));
         if (hasNameOfPlace.test(payment.counterparty()) && (expense.hasSite() || !isOnTrip)) {
             scan.offerAtPlace(fact);
         } else if (needsPlaces && !expense.hasSite()) {
