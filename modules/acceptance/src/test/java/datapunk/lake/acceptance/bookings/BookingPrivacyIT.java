@@ -7,6 +7,7 @@ import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
 import static datapunk.lake.acceptance.payments.PaymentAccount.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.payments.PaymentAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
@@ -66,8 +67,13 @@ class BookingPrivacyIT {
                     before.stream()
                             .filter(response -> response.contains("Chess app"))
                             .count());
-            lake.load(SAMPLES.resolve("amazon-orders.csv"), writeMailbox(folder, CONFIRMATION));
+            lake.load(writeMailbox(folder, CONFIRMATION));
+            PaymentAccount places = user.createKey(List.of("places"));
+            JsonObject years = places.callTool("get_statistics", "{'periods':true}");
+            lake.load(SAMPLES.resolve("amazon-orders.csv"));
 
+            assertTrue(years.encode().contains("2024"), years::encode);
+            assertEquals(years, places.callTool("get_statistics", "{'periods':true}"));
             assertEquals(before, readAll(web));
             assertEquals(List.of("amazon", "mail.orders"), listSources(user.createKey(List.of("money"))));
             assertEquals(List.of("mail.bookings"), listSources(user.createKey(List.of("bookings"))));

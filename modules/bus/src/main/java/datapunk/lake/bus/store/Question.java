@@ -251,10 +251,10 @@ public interface Question extends BusMessage {
      * A whole life at one look: the town of each night, homes, trips and years.
      *
      * @param zone the viewer's, for the days of photos and emails; empty to leave these out
-     * @param withPayments whether a day that has only payments counts
+     * @param withMoney whether a day that has only payments or orders counts
      */
-    record Overview(Owner owner, Optional<String> zone, boolean withPayments) implements Question {
-        /** For a caller who may read payments. */
+    record Overview(Owner owner, Optional<String> zone, boolean withMoney) implements Question {
+        /** For a caller who may read money. */
         public Overview(Owner owner, Optional<String> zone) {
             this(owner, zone, true);
         }

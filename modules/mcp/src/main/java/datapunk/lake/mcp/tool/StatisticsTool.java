@@ -66,7 +66,7 @@ public final class StatisticsTool {
         }
     }
 
-    /** A year counts its days with any record, so it must not count those with payments that the key may not read. */
+    /** A year counts its days with any record, so it must not count those with payments or orders that the key may not read. */
     private static List<JsonObject> listYears(LakeView view) {
         var question = new Question.Overview(view.owner(), Optional.of("UTC"), view.allows(KindGroup.MONEY));
         JsonObject life = view.query(question).getJsonObject("life");

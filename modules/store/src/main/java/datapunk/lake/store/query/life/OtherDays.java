@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,11 +24,13 @@ final class OtherDays {
     /** Earlier dates are the defaults of programs. */
     private static final int FIRST_DAY = (int) LocalDate.of(1900, 1, 2).toEpochDay();
 
-    /** Photos have a query of their own. */
+    /** Photos have a query of their own, and a booking says nothing about what happened on its day. */
     private static final String[] ENTRIES = ObservationKind.ENTRIES.stream()
-            .filter(kind -> kind != ObservationKind.MEDIA)
+            .filter(kind -> kind != ObservationKind.MEDIA && kind != ObservationKind.BOOKING)
             .map(ObservationKind::code)
             .toArray(String[]::new);
+
+    private static final Set<String> MONEY = Set.of(ObservationKind.PAYMENT.code(), ObservationKind.PURCHASE.code());
 
     private static final String[] HEALTH =
             LifePart.HEALTH.stream().map(ObservationKind::code).toArray(String[]::new);
@@ -68,9 +71,9 @@ final class OtherDays {
     }
 
     /** The same, with the days that have only other entries, health data, documents or a note. */
-    NavigableMap<Integer, List<Sighting>> findAll(boolean withPayments) {
+    NavigableMap<Integer, List<Sighting>> findAll(boolean withMoney) {
         String[] kinds = Stream.of(ENTRIES)
-                .filter(kind -> withPayments || !kind.equals(ObservationKind.PAYMENT.code()))
+                .filter(kind -> withMoney || !MONEY.contains(kind))
                 .toArray(String[]::new);
         inGaps("other_entries", kinds).forEach(row -> add(readDay(row)));
         for (Row run : inGaps("other_measurements", HEALTH)) {

@@ -31,7 +31,7 @@ public final class OverviewAnswer {
     /** The overview, or null as long as no day has been worked out. */
     public static Answer of(LakeSnapshot snapshot, Question.Overview question) {
         Optional<String> overview = question.zone().isPresent()
-                ? overview(snapshot, ZoneId.of(question.zone().get()), question.withPayments())
+                ? overview(snapshot, ZoneId.of(question.zone().get()), question.withMoney())
                 : stored(snapshot);
         return JsonAnswer.of(snapshot, out -> {
             out.writeFieldName("life");
@@ -84,14 +84,14 @@ public final class OverviewAnswer {
         return Optional.ofNullable(snapshot.rows("overview").iterator().next().getString(0));
     }
 
-    static Optional<String> overview(LakeSnapshot snapshot, ZoneId viewer, boolean withPayments) {
+    static Optional<String> overview(LakeSnapshot snapshot, ZoneId viewer, boolean withMoney) {
         Row row = snapshot.rows("overview").iterator().next();
         Optional<String> stored = Optional.ofNullable(row.getString(0));
         if (stored.isEmpty() && row.getBoolean(1)) {
             return stored;
         }
         var supplement = new OverviewSupplement(new JsonObject(stored.orElse(EMPTY)));
-        var others = new OtherDays(snapshot, supplement.coveredDays(), viewer).findAll(withPayments);
+        var others = new OtherDays(snapshot, supplement.coveredDays(), viewer).findAll(withMoney);
         if (others.isEmpty()) {
             return stored;
         }
