@@ -68,6 +68,9 @@ final class Currencies {
         if (text.isEmpty() || DECIMALS.containsKey(text)) {
             return text.isEmpty() ? Optional.empty() : Optional.of(text);
         }
+        if (isPlainCurrency(text)) {
+            return Optional.ofNullable(SYMBOLS.get(text));
+        }
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replace(".", "");
         String upper = plain.strip().toUpperCase(Locale.ROOT);
         return DECIMALS.containsKey(upper) ? Optional.of(upper) : Optional.ofNullable(SYMBOLS.get(upper));
@@ -84,6 +87,11 @@ final class Currencies {
 
     static boolean isCurrency(String text) {
         return find(text).isPresent() || SHARED_SYMBOLS.containsKey(text.toUpperCase(Locale.ROOT));
+    }
+
+    /** Whether a text is a code or symbol exactly as it is listed. */
+    static boolean isPlainCurrency(String text) {
+        return DECIMALS.containsKey(text) || SYMBOLS.containsKey(text) || SHARED_SYMBOLS.containsKey(text);
     }
 
     static int countDecimals(String code) {

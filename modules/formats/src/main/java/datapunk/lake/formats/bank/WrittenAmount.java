@@ -59,7 +59,7 @@ record WrittenAmount(String digits, Sign sign, String currency) {
         String unsigned = isMinus ? text.substring(1) : text;
         Optional<WrittenAmount> amount = isBareNumber(unsigned)
                 ? Optional.of(new WrittenAmount(unsigned, isMinus ? Sign.MINUS : Sign.NONE, ""))
-                : parseWithWords(text);
+                : parseWithCurrency(text).or(() -> parseWithWords(text));
         return amount.filter(found -> found.fits('.') || found.fits(','));
     }
 
@@ -72,6 +72,23 @@ record WrittenAmount(String digits, Sign sign, String currency) {
             }
         }
         return !text.isEmpty();
+    }
+
+    /** Most other amounts have only a currency on one side, as in {@code EUR 3.00} or {@code $3.00}. */
+    private static Optional<WrittenAmount> parseWithCurrency(String text) {
+        int start = 0;
+        while (start < text.length() && !Character.isDigit(text.charAt(start))) {
+            start++;
+        }
+        int end = start > 0 ? text.length() : text.indexOf(' ');
+        if (end < 0) {
+            return Optional.empty();
+        }
+        String digits = text.substring(start, end);
+        String currency = (start > 0 ? text.substring(0, start) : text.substring(end)).strip();
+        return isBareNumber(digits) && Currencies.isPlainCurrency(currency)
+                ? Optional.of(new WrittenAmount(digits, Sign.NONE, currency))
+                : Optional.empty();
     }
 
     private static Optional<WrittenAmount> parseWithWords(String text) {
