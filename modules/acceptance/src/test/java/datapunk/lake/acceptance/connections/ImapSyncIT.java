@@ -103,7 +103,7 @@ class ImapSyncIT {
     @Test
     void rereadingFindsTheBookingsOfEmailsThatAnOlderReaderHasSynced() throws IOException {
         var box = open("traveller");
-        byte[] email = Files.readAllBytes(Path.of("../formats/src/test/resources/samples/eml.booking.eml"));
+        byte[] email = Files.readAllBytes(Path.of("../formats/src/test/resources/samples/eml.with-booking.eml"));
         server.deliver(box.user(), "INBOX", email, SyncedMailbox.RECEIVED);
         String id = box.listImports(connect(box.describe())).getFirst();
         assertEquals(

@@ -47,7 +47,9 @@ class EmailBookingsTest {
     @Test
     void theSampleGivesAStayAndAnOrderWithoutItsLink() throws IOException {
         CollectingSink sink = CollectingSink.of(
-                new EmlReader(), readSample("eml.booking.eml"), ReadOptions.parse(Map.of("zone", "Europe/Lisbon")));
+                new EmlReader(),
+                readSample("eml.with-booking.eml"),
+                ReadOptions.parse(Map.of("zone", "Europe/Lisbon")));
         List<ItemRecord> stays = sink.items(ObservationKind.BOOKING);
         assertEquals(
                 List.of(
@@ -157,7 +159,7 @@ class EmailBookingsTest {
 
     @Test
     void spamGivesNothing() throws IOException {
-        String email = new String(readSample("eml.booking.eml"), StandardCharsets.UTF_8);
+        String email = new String(readSample("eml.with-booking.eml"), StandardCharsets.UTF_8);
         assertEquals(
                 1,
                 CollectingSink.of(new EmlReader(), "X-Gmail-Labels: Unread,Spam\n" + email)
@@ -168,7 +170,7 @@ class EmailBookingsTest {
     @Test
     void outlookHasMarkupAndPassesToo() throws IOException {
         OutlookItem email = OutlookItem.createEmail("<1@nordair.example>", "2024-03-11T09:00:00Z", "Trip", "Plain")
-                .bytes(0x1013, readSample("eml.booking.eml"))
+                .bytes(0x1013, readSample("eml.with-booking.eml"))
                 .attach("boarding.pkpass", readSample("pkpass.pkpass"));
         assertEquals(
                 List.of("lodging", "flight"),
