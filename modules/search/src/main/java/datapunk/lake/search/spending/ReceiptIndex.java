@@ -11,6 +11,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,9 +53,12 @@ final class ReceiptIndex {
 
     /** Lists those with the amount of a payment, or with its original amount. */
     List<Receipt> listByAmount(BookedPayment payment) {
+        Set<Object> seen = new HashSet<>();
         return Stream.concat(Stream.of(payment.price()), payment.original().stream())
                 .flatMap(price -> byPrice.getOrDefault(price.abs(), Set.of()).stream())
-                .distinct()
+                // A shop's email and its export have the same order.
+                .filter(receipt -> seen.add(
+                        receipt.reference().isEmpty() ? receipt.id() : List.of(receipt.group(), receipt.reference())))
                 .toList();
     }
 

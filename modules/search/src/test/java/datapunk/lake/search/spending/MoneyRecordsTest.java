@@ -8,10 +8,13 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction.LinkPayment;
 import datapunk.lake.model.correction.Correction.PaymentLink;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.booking.Order;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +90,36 @@ class MoneyRecordsTest {
                 List.of(new LinkPayment(all.get(0).id().text(), PaymentLink.TRANSFER, true, "", OptionalLong.empty())),
                 Map.of(all.get(0).id().item(), all.get(1).id().item()));
         assertEquals("TRANSFER", listRoles(new MoneyRecords(all.subList(1, 2), edits, List.of(), List.of())));
+    }
+
+    @Test
+    void anOrderIsOneReceiptForItsTotalAndForEachShipment() {
+        var receipts = new ReceiptIndex(
+                List.of(),
+                List.of(
+                        order("Amazon.de", "10", "a"),
+                        order("Amazon.de", "20", "a"),
+                        order("Amazon.de", "5", "b"),
+                        order("Amazon", "35", "")));
+        assertEquals(
+                List.of(1, 1, 1, 0),
+                parse("1 A -35 card Amazon, 1 A -30 card Amazon, 1 A -5 card Amazon, 1 A -10 card Amazon").stream()
+                        .map(payment -> receipts.listByAmount(payment).size())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20 A -5 card AMAZON.DE, true",
+        "34 A -5 card AMZN 302-1234567, true",
+        "35 A -5 card Amazon, false",
+        "18 A -5 card Amazon, false",
+        "21 A -5 card Kiosk.de, false"
+    })
+    void aReceiptExplainsALaterPaymentThatNamesIt(String entry, boolean explains) {
+        BookedPayment payment = parse(entry).getFirst();
+        var receipts = new ReceiptIndex(List.of(), List.of(order("Amazon.de", "5", "")));
+        assertEquals(explains, receipts.listByAmount(payment).getFirst().explains(payment, ZoneOffset.UTC));
     }
 
     @Test
@@ -170,6 +203,21 @@ class MoneyRecordsTest {
                         "",
                         words[4].startsWith("•") ? List.of(words[4]) : List.of()))
                 .toList();
+    }
+
+    /** An item of one order from day 20. */
+    private static Order order(String seller, String amount, String shipment) {
+        var id = new ItemId(20 * Fix.DAY + Fix.DAY / 2, UUID.randomUUID());
+        return new Order(
+                id,
+                KindGroup.MONEY,
+                "Kettle",
+                "302-1234567",
+                false,
+                Price.parse(amount, "EUR"),
+                seller,
+                shipment,
+                Optional.empty());
     }
 
     private static MoneyRecords read(List<BookedPayment> payments, LinkPayment... edits) {
