@@ -1,6 +1,6 @@
 package datapunk.lake.acceptance.bookings;
 
-import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ApiAccount;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,14 +63,14 @@ final class BookingEmails {
     }
 
     /** Lists the properties of the shown records of a kind. */
-    static List<JsonObject> listRecords(PaymentAccount user, String kind) {
+    static List<JsonObject> listRecords(ApiAccount user, String kind) {
         return user.get("/api/shapes?kind=" + kind).getJsonArray("features").stream()
                 .map(feature -> ((JsonObject) feature).getJsonObject("properties"))
                 .toList();
     }
 
     /** Describes the shown bookings and purchases in one line. */
-    static String describe(PaymentAccount user) {
+    static String describe(ApiAccount user) {
         return Stream.of("booking", "purchase")
                 .flatMap(kind -> listRecords(user, kind).stream())
                 .map(one -> Stream.of("title", "localStart", "status")

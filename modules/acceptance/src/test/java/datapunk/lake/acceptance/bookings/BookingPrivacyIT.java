@@ -4,12 +4,12 @@ import static datapunk.lake.acceptance.bookings.BookingEmails.CONFIRMATION;
 import static datapunk.lake.acceptance.bookings.BookingEmails.SAMPLES;
 import static datapunk.lake.acceptance.bookings.BookingEmails.listRecords;
 import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonArray;
@@ -35,7 +35,7 @@ class BookingPrivacyIT {
     private static final Map<String, String> TOOLS = Map.of(
             "get_day", "{'date':'2024-03-01','days':14,'kinds':['purchase']}", "get_statistics", "{'periods':true}");
 
-    private static List<String> readAll(PaymentAccount key) {
+    private static List<String> readAll(ApiAccount key) {
         return Stream.concat(
                         PATHS.stream().map(path -> key.get(path).encode()),
                         TOOLS.entrySet().stream()
@@ -44,7 +44,7 @@ class BookingPrivacyIT {
                 .toList();
     }
 
-    private static List<String> listSources(PaymentAccount key) {
+    private static List<String> listSources(ApiAccount key) {
         return list(key.get("/api/search?from=2000-01-01"), "results", "source").stream()
                 .distinct()
                 .sorted()
@@ -54,13 +54,13 @@ class BookingPrivacyIT {
     @Test
     void eachGroupHasItsOwnRecords(@TempDir Path folder) throws IOException {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
-            var user = new PaymentAccount(lake, lake.key());
+            var user = new ApiAccount(lake, lake.key());
             Path google = Files.writeString(folder.resolve("transactions.csv"), """
                     Time,Transaction ID,Description,Product,Payment method,Status,Amount
                     2024-03-02T08:00:00Z,GPA.1,Chess app,Google Play,Visa,Complete,€3.99
                     """);
             lake.load(google);
-            PaymentAccount web = user.createKey(List.of("web"));
+            ApiAccount web = user.createKey(List.of("web"));
             List<String> before = readAll(web);
             assertEquals(
                     4,
@@ -68,7 +68,7 @@ class BookingPrivacyIT {
                             .filter(response -> response.contains("Chess app"))
                             .count());
             lake.load(writeMailbox(folder, CONFIRMATION));
-            PaymentAccount places = user.createKey(List.of("places"));
+            ApiAccount places = user.createKey(List.of("places"));
             JsonObject years = places.callTool("get_statistics", "{'periods':true}");
             lake.load(SAMPLES.resolve("amazon-orders.csv"));
 

@@ -7,13 +7,13 @@ import static datapunk.lake.acceptance.bookings.BookingEmails.SAMPLES;
 import static datapunk.lake.acceptance.bookings.BookingEmails.describe;
 import static datapunk.lake.acceptance.bookings.BookingEmails.listRecords;
 import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.ExportedZip;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
@@ -49,12 +49,12 @@ class BookingsIT {
     private Path folder;
 
     private LakeUnderTest lake;
-    private PaymentAccount user;
+    private ApiAccount user;
 
     @BeforeEach
     void start() {
         lake = PackageLake.newAccount();
-        user = new PaymentAccount(lake, lake.key());
+        user = new ApiAccount(lake, lake.key());
     }
 
     @AfterEach
@@ -192,7 +192,7 @@ class BookingsIT {
         assertTrue(csv.contains("flight,2024-05-07T14:00,,240.00,EUR,cancelled,KQ7M2P,Nordair"), csv);
         Path zip = ExportedZip.download(lake, "", folder.resolve("export.zip")).file();
         lake.switchToNewAccount();
-        user = new PaymentAccount(lake, lake.key());
+        user = new ApiAccount(lake, lake.key());
         new LakeHttp(lake)
                 .upload(new LakeHttp.Upload(zip), new LakeHttp.Upload(writeMailbox(folder, CONFIRMATION, CHANGE)));
         assertEquals(shown, describe(user));

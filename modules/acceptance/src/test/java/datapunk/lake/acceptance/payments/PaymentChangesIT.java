@@ -1,9 +1,10 @@
 package datapunk.lake.acceptance.payments;
 
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.ExportedZip;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
@@ -26,13 +27,13 @@ class PaymentChangesIT {
     private Path folder;
 
     private LakeUnderTest lake;
-    private PaymentAccount user;
+    private ApiAccount user;
 
     @BeforeEach
     void fill() throws IOException {
         lake = PackageLake.newAccount();
-        lake.load(PaymentAccount.writeStatements(folder));
-        user = new PaymentAccount(lake, lake.key());
+        lake.load(SmallStatements.writeStatements(folder));
+        user = new ApiAccount(lake, lake.key());
     }
 
     @AfterEach
@@ -63,17 +64,17 @@ class PaymentChangesIT {
         assertFound("rolls", 2, List.of("-6.40 2 0"));
 
         change("delete", id, ",'originals':'keep'");
-        lake.load(Files.writeString(folder.resolve("again.csv"), PaymentAccount.BANK + "\n"));
+        lake.load(Files.writeString(folder.resolve("again.csv"), SmallStatements.BANK + "\n"));
         assertFound("rolls", 1, List.of("-3.20 1 0"));
     }
 
     @Test
     void otherVersionsAndReplacedPaymentsDoNotCount() throws IOException {
         lake.load(
-                Files.writeString(folder.resolve("renamed.csv"), PaymentAccount.BANK.replace("Rolls", "ROLLS")),
+                Files.writeString(folder.resolve("renamed.csv"), SmallStatements.BANK.replace("Rolls", "ROLLS")),
                 Files.writeString(
                         folder.resolve("later.csv"),
-                        PaymentAccount.REVOLUT
+                        SmallStatements.REVOLUT
                                 .replace(",,Museo", ",2024-04-08 08:00:00,Museo")
                                 .replace("PENDING,", "COMPLETED,80.60")));
 
@@ -95,6 +96,6 @@ class PaymentChangesIT {
                         new LakeHttp.Upload("payments.csv", Files.writeString(folder.resolve("payments.csv"), csv)));
 
         assertEquals(7, before.getJsonArray("payments").size());
-        assertEquals(before, new PaymentAccount(lake, lake.key()).get("/api/payments"));
+        assertEquals(before, new ApiAccount(lake, lake.key()).get("/api/payments"));
     }
 }

@@ -1,12 +1,13 @@
 package datapunk.lake.acceptance.payments;
 
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.GeofenceAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
@@ -49,8 +50,8 @@ class PaymentPrivacyIT {
             "list_people", "{}");
 
     private static LakeUnderTest lake;
-    private static PaymentAccount user;
-    private static PaymentAccount key;
+    private static ApiAccount user;
+    private static ApiAccount key;
     private static ShareLink link;
     private static GeofenceAccount relative;
     private static Map<String, String> before;
@@ -67,7 +68,7 @@ class PaymentPrivacyIT {
                 END:VEVENT
                 END:VCALENDAR
                 """));
-        user = new PaymentAccount(lake, lake.key());
+        user = new ApiAccount(lake, lake.key());
         key = user.createKey(Stream.of(KindGroup.values())
                 .filter(group -> group != KindGroup.MONEY)
                 .map(KindGroup::code)
@@ -81,7 +82,7 @@ class PaymentPrivacyIT {
         List.of(owner, relative).forEach(one -> json(200, one.send("PUT", "/api/family", "{'sharing':true}")));
         lake.settle();
         before = readAll();
-        lake.load(PaymentAccount.writeStatements(folder));
+        lake.load(SmallStatements.writeStatements(folder));
     }
 
     @AfterAll

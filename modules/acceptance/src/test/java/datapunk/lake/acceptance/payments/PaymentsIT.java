@@ -1,12 +1,13 @@
 package datapunk.lake.acceptance.payments;
 
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonArray;
@@ -34,12 +35,12 @@ class PaymentsIT {
     private static final String[] SUM = {"currency", "moneyIn", "moneyOut", "net", "count", "pending"};
 
     private static LakeUnderTest lake;
-    private static PaymentAccount user;
-    private static PaymentAccount key;
+    private static ApiAccount user;
+    private static ApiAccount key;
 
     @BeforeAll
     static void fill(@TempDir Path folder) throws IOException {
-        Path files = PaymentAccount.writeStatements(folder);
+        Path files = SmallStatements.writeStatements(folder);
         // The user was in Tokyo, which must not move a booking day.
         Files.writeString(files.resolve("track.csv"), """
                 time,latitude,longitude
@@ -48,7 +49,7 @@ class PaymentsIT {
                 """);
         lake = PackageLake.newAccount();
         lake.load(files);
-        user = new PaymentAccount(lake, lake.key());
+        user = new ApiAccount(lake, lake.key());
         key = user.createKey(List.of("money"));
     }
 

@@ -24,7 +24,7 @@ class PaymentsPageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/payments").awaitText("Import a statement").click();
             session.awaitText("In your online banking");
-            load(PaymentAccount.writeStatements(folder));
+            load(SmallStatements.writeStatements(folder));
 
             assertThat(session.go("#/payments").byTestId("payment-count")).hasText("8 payments, 1 of them pending");
             assertThat(session.byTestId("payment").first())

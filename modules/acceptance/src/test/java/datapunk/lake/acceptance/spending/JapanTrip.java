@@ -2,7 +2,7 @@ package datapunk.lake.acceptance.spending;
 
 import static datapunk.lake.acceptance.support.MemberLake.json;
 
-import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -90,7 +90,7 @@ final class JapanTrip {
         Files.writeString(folder.resolve("revolut.csv"), REVOLUT);
         Files.writeString(folder.resolve("mail.mbox"), MAIL);
         lake.load(folder);
-        json(201, new PaymentAccount(lake, lake.key()).send("POST", "/api/corrections", """
+        json(201, new ApiAccount(lake, lake.key()).send("POST", "/api/corrections", """
                 {'corrections': [{'kind': 'name-place', 'lon': 12.3931, 'lat': 51.3297, 'name': 'Corner Market'},
                 {'kind': 'name-place', 'lon': 135.7681, 'lat': 35.0116, 'name': 'Hotel Kamo'},
                 {'kind': 'name-place', 'lon': 139.7671, 'lat': 35.6812, 'name': 'Station Inn'},

@@ -1,12 +1,12 @@
 package datapunk.lake.acceptance.spending;
 
-import static datapunk.lake.acceptance.payments.PaymentAccount.list;
+import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import datapunk.lake.acceptance.payments.PaymentAccount;
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonObject;
@@ -27,12 +27,12 @@ class SpendingIT {
     private static final String TRIP = "/api/spending?from=2024-04-10&to=2024-04-18&trip=true";
 
     private static LakeUnderTest lake;
-    private static PaymentAccount user;
+    private static ApiAccount user;
 
     @BeforeAll
     static void fill(@TempDir Path folder) throws IOException {
         lake = PackageLake.newAccount();
-        user = new PaymentAccount(lake, lake.key());
+        user = new ApiAccount(lake, lake.key());
         JapanTrip.load(lake, folder);
     }
 
@@ -46,7 +46,7 @@ class SpendingIT {
         var statements = new GeneratedStatements(1);
         try (LakeUnderTest other = PackageLake.newAccount()) {
             other.load(statements.write(folder));
-            var account = new PaymentAccount(other, other.key());
+            var account = new ApiAccount(other, other.key());
             statements.spent.forEach((month, cents) -> assertEquals(
                     List.of(GeneratedStatements.format(cents) + " EUR"),
                     addUp(
@@ -99,19 +99,19 @@ class SpendingIT {
         assertEquals("booking QX7T2M", describeReceipt(user, "nippon"));
         assertEquals("message null", describeReceipt(user, "radhaus"));
         assertEquals("", describeReceipt(user, "ramen"));
-        PaymentAccount money = user.createKey(List.of("money"));
+        ApiAccount money = user.createKey(List.of("money"));
         assertEquals("", describeReceipt(money, "nippon") + describeReceipt(money, "radhaus"));
         assertEquals("message null", describeReceipt(user.createKey(List.of("money", "mail")), "nippon"));
     }
 
     @Test
     void aKeyNeedsEachKindOfData() {
-        PaymentAccount money = user.createKey(List.of("money"));
+        ApiAccount money = user.createKey(List.of("money"));
         assertEquals(addUp(user, APRIL), addUp(money, APRIL));
         assertFalse((money.get(APRIL).encode() + readLinks(money, "kamo")).matches(".*(Japan|Kamo|Leipzig).*"));
         assertEquals("api-key-forbidden", problem(403, money.send("GET", TRIP, "")));
         assertEquals("api-key-forbidden", problem(403, money.send("GET", "/api/bookings", "")));
-        PaymentAccount bookings = user.createKey(List.of("bookings"));
+        ApiAccount bookings = user.createKey(List.of("bookings"));
         assertEquals("api-key-forbidden", problem(403, bookings.send("GET", APRIL, "")));
         assertEquals(
                 List.of("QX7T2M 2024-04-10T06:15 null"),
@@ -156,7 +156,7 @@ class SpendingIT {
         assertEquals("payment-unknown", problem(404, send("link-payment", "A".repeat(32), "'link':'transfer'")));
     }
 
-    private static List<String> addUp(PaymentAccount account, String path) {
+    private static List<String> addUp(ApiAccount account, String path) {
         return list(account.get(path), "amounts", "amount", "currency");
     }
 
@@ -169,11 +169,11 @@ class SpendingIT {
         return list(user.get("/api/payments?q=" + words), "payments", "id").getFirst();
     }
 
-    private static JsonObject readLinks(PaymentAccount account, String words) {
+    private static JsonObject readLinks(ApiAccount account, String words) {
         return account.get("/api/payments/" + findId(words) + "/links");
     }
 
-    private static String describeReceipt(PaymentAccount account, String words) {
+    private static String describeReceipt(ApiAccount account, String words) {
         return readLinks(account, words).getValue("receipt") instanceof JsonObject receipt
                 ? receipt.getString("kind") + " " + receipt.getString("reference")
                 : "";
