@@ -5,7 +5,7 @@ import { en } from './en'
 /** Texts that are the same in German, and functions that only put values together. */
 const SAME = [
   '–', 'Cluster', 'etcd', 'Host', 'Hosts', 'Quorum', 'Shard', 'Shards', 'Standby', 'vitals.workout.start', 'Timeline', 'Traces', 'Import',
-  '*Datapunk Lake*', 'add.percent', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café', 'Café Jules', 'Chats', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Geofences', 'Google Takeout', 'GPSLogger',
+  '*Datapunk Lake*', 'add.percent', 'answers.conditions.currency', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café', 'Café Jules', 'Chats', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Geofences', 'Google Takeout', 'GPSLogger',
   'Firefox', 'Fitbit', 'Last.fm', 'ListenBrainz', 'Netflix', 'PayPal', 'Revolut', 'Safari', 'Spotify', 'X (Twitter)',
   'Instagram', 'Messenger', 'Sticker', 'Telegram', 'Video', 'WhatsApp, Android', 'WhatsApp, iPhone',
   'Dawarich', 'Evernote', 'Outlook', 'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'PDF', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'REM', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'Text', 'URL', 'Version', 'Yoga',

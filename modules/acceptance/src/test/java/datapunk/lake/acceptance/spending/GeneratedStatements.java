@@ -59,7 +59,7 @@ final class GeneratedStatements {
         if (day.getDayOfMonth() == 1) {
             addMonth(day);
         }
-        long cents = 100 + random.nextInt(12_000);
+        long cents = 100L + random.nextInt(12_000);
         String shop = SHOPS.get(random.nextInt(SHOPS.size()));
         addCard(day, -spend(day, cents), shop);
         switch (random.nextInt(12)) {

@@ -73,7 +73,7 @@ final class HtmlMarkup {
     }
 
     private static List<Thing> readMicrodata(Document document) {
-        Map<Element, Thing> items = new IdentityHashMap<>();
+        var items = new IdentityHashMap<Element, Thing>();
         Map<String, List<Thing>> referrers = new HashMap<>();
         List<Thing> roots = new ArrayList<>();
         for (Element element : document.select("[itemscope], [itemtype]")) {

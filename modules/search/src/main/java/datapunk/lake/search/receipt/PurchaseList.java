@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -164,7 +165,8 @@ public final class PurchaseList {
                 .toList();
         // One total may be that of several bookings, and must then not be given to each.
         return keys.stream()
-                .filter(one -> withRecords.add(one) || texts.get(one).price().isEmpty())
+                .filter(one -> withRecords.add(one)
+                        || Objects.requireNonNull(texts.get(one)).price().isEmpty())
                 .map(texts::get)
                 .toList();
     }
