@@ -1,5 +1,5 @@
 import type { Answer, AnswerRow, HistoryQuery } from '../api/answers'
-import { formatAmount as formatPayment } from '../logic/payments'
+import { formatPrice } from '../logic/payments'
 import { unitLength, unitName } from '../vitals/pace'
 import { valueText } from '../vitals/units'
 import { w } from '../words'
@@ -30,16 +30,13 @@ export function countNoun(value: number, noun: Topic | Group): string {
 /** Keeps a decimal for longer than other pages do, so that the longest runs can be told apart. */
 export const formatDistance = (metres: number): string => (metres < 1000 || metres > 200_000 ? distanceText(metres) : `${decimal(metres / unitLength(), 1)}\u00a0${unitName()}`)
 
-/** What was spent has no sign. */
-const formatPrice = (amount: string, currency: string): string => formatPayment(amount, currency).replace('+', '')
-
 /** The exact amount of a row that is about money, and otherwise nothing. */
 export const formatRowPrice = ({ amount, currency }: AnswerRow): string => (amount && currency ? formatPrice(amount, currency) : '')
 
 function formatValue(query: HistoryQuery, unit: Unit, value: number): string {
   const { subject, operation, measure, by, kind = '' } = query
   if (unit === 'count') return countNoun(value, subject === 'countries' ? 'country' : operation === 'count' && by ? chooseGroupNoun(query, by) : chooseTopic(query))
-  if (unit === 'money') return formatPrice(String(value), query.currency ?? 'XXX')
+  if (unit === 'money') return formatPrice(String(value), query.currency)
   if (unit === 'day' || unit === 'night') return countNoun(value, unit)
   if (unit === 's' && subject === 'homes') return countNoun(value / DAY_SECONDS, 'day')
   if (unit === 's') return value < 60 ? `${decimal(value, 0)}\u00a0s` : spanText(value * 1000)

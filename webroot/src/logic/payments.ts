@@ -25,6 +25,9 @@ export function formatAmount(amount: string, currency: string): string {
   return isCode || currency === NO_CURRENCY ? text : `${text}\u00a0${currency}`
 }
 
+/** Formats a price or a sum, which has no sign. */
+export const formatPrice = (amount: string, currency = NO_CURRENCY): string => formatAmount(amount, currency).replace('+', '')
+
 export const isIncome = (amount: string): boolean => /^[0.]*[1-9]/.test(amount)
 
 /** Formats the amount of a payment, and says if it is pending. */

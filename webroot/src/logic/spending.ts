@@ -3,7 +3,7 @@ import type { Correction } from '../api/types'
 import { w } from '../words'
 import { clock, dayOf, shortDay, shortDayAndYear } from '../words/format'
 import { townName } from '../words/towns'
-import { formatAmount } from './payments'
+import { formatAmount, formatPrice } from './payments'
 import { country } from './titles'
 
 /** One way in which a link can be set. The present one has no corrections. */
@@ -13,7 +13,7 @@ export interface LinkChoice {
 }
 
 /** Formats an amount that has no sign. */
-export const formatSum = ({ amount, currency }: { amount: string; currency: string }): string => formatAmount(amount, currency).replace('+', '')
+export const formatSum = ({ amount, currency }: { amount: string; currency: string }): string => formatPrice(amount, currency)
 
 export const namePlace = (place: PaymentPlace): string => [place.name, place.town ? townName(place.town, place.countryCode) : country(place.countryCode)].filter(Boolean).join(', ')
 
