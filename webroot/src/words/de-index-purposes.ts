@@ -141,6 +141,7 @@ export const purposes = {
   rejected_message_pkey: 'Findet eine abgelehnte Live-Nachricht.',
   lowered_total_pkey: 'Findet die Zählwerte eines Tages, die ein Gerät nach unten korrigiert hat.',
   rollup_pkey: 'Findet die zusammengefassten Messwerte eines Tages.',
+  second_factor_pkey: 'Findet den zweiten Faktor eines Kontos.',
   series_pkey: 'Findet die Messwerte eines Tages.',
   session_pkey: 'Listet und beendet Browser-Sitzungen.',
   session_secret_hash_key: 'Findet die Browser-Sitzung einer Anfrage.',

@@ -34,6 +34,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "lake",
             "migration",
             "oidc_identity",
+            "second_factor",
             "session",
             "shard_state",
             "share_link",

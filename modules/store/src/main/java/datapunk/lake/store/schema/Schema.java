@@ -115,7 +115,8 @@ public final class Schema {
             "V100_checklist",
             "V101_payment_versions",
             "V102_web_purchases",
-            "V103_booking_versions");
+            "V103_booking_versions",
+            "V104_second_factor");
 
     private Schema() {}
 
