@@ -116,7 +116,8 @@ public final class Schema {
             "V101_payment_versions",
             "V102_web_purchases",
             "V103_booking_versions",
-            "V104_second_factor");
+            "V104_second_factor",
+            "V105_album_links");
 
     private Schema() {}
 
