@@ -7,6 +7,10 @@ export interface SharedDays {
   to: string
 }
 
+export interface SharedAlbum {
+  album: string
+}
+
 /** Without a `device`, the newest position of the account's own devices is shared. */
 export interface SharedLive {
   live: true
@@ -14,7 +18,7 @@ export interface SharedLive {
 }
 
 /** `photos: true` stands for all that may be shared, except the pictures of chats. */
-export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | SharedLive) & { title?: string; expires?: string; password?: string }
+export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | (SharedAlbum & { photos: string[] | true }) | SharedLive) & { title?: string; expires?: string; password?: string }
 export type Share = Schemas['Share']
 export type CreatedShare = Schemas['NewShare']
 export type PlaceChoice = Preview['choices']['places'][number]

@@ -66,7 +66,7 @@
   const chips = $derived([
     ...(filter.from && filter.to ? [{ name: dayRange(dayOf(filter.from), dayOf(filter.to) - 1), without: { from: undefined } }] : []),
     ...(filter.place ? [{ name: places.all?.find(({ id }) => id === filter.place)?.name ?? w.pages.place, without: { place: undefined } }] : []),
-    ...(filter.album ? [{ name: album?.title ?? w.photos.album, without: { album: undefined } }] : []),
+    ...(filter.album && albums.value && !album ? [{ name: w.photos.album, without: { album: undefined } }] : []),
     ...(filter.bbox ? [{ name: w.photos.area, without: { bbox: undefined } }] : []),
   ])
   const remember = (at: string | undefined) => router.route.page === 'photos' && !router.route.photo && router.update({ options: { ...options, at: at ?? '' } })
@@ -75,7 +75,7 @@
 <div class="photos" data-idle={view === 'albums' ? !!albums.value : !!view || !!gallery || !!problem}>
   <div class="head">
     <div class="title">
-      <h1 class:visually-hidden={selection.isActive}>{w.pages.photos}</h1>
+      <h1 class:visually-hidden={selection.isActive}>{#if album}<bdi>{album.title}</bdi>{:else}{w.pages.photos}{/if}</h1>
       {#if selection.isActive}
         <SelectionBar {selection} />
       {:else if view === 'albums'}
@@ -100,8 +100,8 @@
     {#if problem}
       <p class="lead" role="alert">{problem}</p>
     {:else if gallery && !gallery.total}
-      <p class="lead dim" data-testid="no-photos">{album && !album.count ? w.photos.emptyAlbum : chips.length ? w.photos.noneHere : filter.favourite ? w.photos.noFavourites : imports.running.length ? w.photos.importing : w.photos.none}</p>
-      <p class="actions">{#if chips.length || filter.favourite}<a class="button" href="#/photos">{w.photos.showAll}</a>{:else}<a class="button primary" href="#/add">{w.photos.add}</a>{/if}</p>
+      <p class="lead dim" data-testid="no-photos">{album && !album.count ? w.photos.emptyAlbum : chips.length || filter.album ? w.photos.noneHere : filter.favourite ? w.photos.noFavourites : imports.running.length ? w.photos.importing : w.photos.none}</p>
+      <p class="actions">{#if chips.length || filter.album || filter.favourite}<a class="button" href="#/photos">{w.photos.showAll}</a>{:else}<a class="button primary" href="#/add">{w.photos.add}</a>{/if}</p>
     {/if}
   </div>
   {#if view}
@@ -126,7 +126,17 @@
     display: flex;
     align-items: baseline;
     gap: var(--s12);
-    height: 44px;
+    min-height: 44px;
+  }
+
+  h1 {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+
+  .title > p,
+  .select {
+    flex: none;
   }
 
   .select {
@@ -160,7 +170,7 @@
     max-width: 100%;
   }
 
-  bdi {
+  .chip bdi {
     flex: 1;
     overflow: hidden;
     text-overflow: ellipsis;

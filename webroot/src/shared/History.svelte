@@ -16,7 +16,7 @@
   import { boundsOfDay, discId, discsOf, isRoute, pointsOf, positionOf, type Step, stepsOf, townColours, unwrapped, waysOf } from './scene'
   import Steps from './Steps.svelte'
   import { boundsOfStops, stopsOf, topicOf } from './stops'
-  import type { PhotoLoader, SharedDay, SharedPhoto, View } from './view'
+  import type { PhotoLoader, Picture, SharedDay, View } from './view'
 
   /** A shared day or trip. */
   let { view, loadPhoto, streets, notice }: { view: View; loadPhoto: PhotoLoader; streets: StreetMaps; notice: Snippet | undefined } = $props()
@@ -58,7 +58,7 @@
   const dates = $derived(!view.from ? '' : view.to && view.to !== view.from ? dayRange(dayOf(view.from), dayOf(view.to)) : fullDay(dayOf(view.from)))
 
   const facts = (metres: number, photoCount: number): string[] => [...(metres ? [distanceText(metres)] : []), ...(photoCount ? [s.photoCount(photoCount)] : [])]
-  const open = (photo: SharedPhoto | undefined) => (openId = photo?.id)
+  const open = (photo: Picture | undefined) => (openId = photo?.id)
 
   function choose(date?: string, chosen?: Step) {
     choice = { date, step: chosen, clicks: choice.clicks + 1 }
@@ -108,7 +108,7 @@
               <span class="dim num">{one.distance_m ? distanceText(one.distance_m) : ''}</span>
               <ChevronDown size={20} strokeWidth={1.75} aria-hidden="true" />
             </button>
-            {#if isOpen}{@render details(one)}{:else if one.photos.length}<PhotoGrid photos={one.photos} {source} onopen={open} isStrip />{/if}
+            {#if isOpen}{@render details(one)}{:else if one.photos.length}<PhotoGrid photos={one.photos} {source} onopen={open} look="strip" />{/if}
           {/each}
         </li>
       {/each}

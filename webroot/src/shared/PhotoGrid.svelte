@@ -1,19 +1,19 @@
 <script lang="ts">
   import { w } from '../words'
   import PhotoImage from './PhotoImage.svelte'
-  import { type PhotoSource, takenText } from './photos'
-  import type { SharedPhoto } from './view'
+  import { photoLabel, type PhotoSource } from './photos'
+  import type { Picture } from './view'
 
-  /** A strip shows one row of photos, spread over the day. */
-  let { photos, source, onopen, isStrip = false }: { photos: SharedPhoto[]; source: PhotoSource; onopen: (photo: SharedPhoto) => void; isStrip?: boolean } = $props()
+  /** A strip shows one row of photos, spread over the day. A page is filled with larger ones. */
+  let { photos, source, onopen, look = 'list' }: { photos: Picture[]; source: PhotoSource; onopen: (photo: Picture) => void; look?: 'list' | 'strip' | 'page' } = $props()
   const COLUMNS = 4
-  const more = $derived(isStrip ? Math.max(0, photos.length - COLUMNS) : 0)
+  const more = $derived(look === 'strip' ? Math.max(0, photos.length - COLUMNS) : 0)
   const shown = $derived(more ? photos.filter((_, i) => (i * COLUMNS) % photos.length < COLUMNS) : photos)
 </script>
 
-<ul class:strip={isStrip} aria-label={w.shared.photos}>
+<ul class={look} aria-label={w.shared.photos}>
   {#each shown as photo (photo.id)}
-    <li><button aria-label={w.shared.photo(takenText(photo))} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button>{#if more && photo === shown.at(-1)}<b class="small num" aria-hidden="true">+{more}</b>{/if}</li>
+    <li><button aria-label={photoLabel(photo)} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button>{#if more && photo === shown.at(-1)}<b class="small num" aria-hidden="true">+{more}</b>{/if}</li>
   {/each}
 </ul>
 
@@ -34,6 +34,10 @@
     border-radius: 4px;
     background: none;
     cursor: zoom-in;
+  }
+
+  .page {
+    grid-template-columns: repeat(auto-fill, minmax(min(180px, 27vw), 1fr));
   }
 
   .strip {

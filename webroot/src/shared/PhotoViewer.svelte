@@ -4,15 +4,15 @@
   import X from '@lucide/svelte/icons/x'
   import { w } from '../words'
   import PhotoImage from './PhotoImage.svelte'
-  import { type PhotoSource, takenText } from './photos'
-  import type { SharedPhoto } from './view'
+  import { photoLabel, type PhotoSource, takenText } from './photos'
+  import type { Picture } from './view'
 
   interface Props {
-    photos: SharedPhoto[]
-    photo: SharedPhoto
+    photos: Picture[]
+    photo: Picture
     source: PhotoSource
     /** With undefined, the viewer has closed. */
-    onshow: (photo: SharedPhoto | undefined) => void
+    onshow: (photo: Picture | undefined) => void
   }
   /** One photo over the whole screen. Its thumbnail stands in until it has loaded. */
   let { photos, photo, source, onshow }: Props = $props()
@@ -52,7 +52,7 @@
   <div class="picture">
     {#key photo.id}
       <PhotoImage id={photo.id} {source} whole />
-      <PhotoImage id={photo.id} {source} whole {size} alt={w.shared.photo(takenText(photo))} />
+      <PhotoImage id={photo.id} {source} whole {size} alt={photoLabel(photo)} />
     {/key}
   </div>
 </dialog>

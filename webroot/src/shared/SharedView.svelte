@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { NO_STREETS, type StreetMaps } from '../streets/maps'
+  import Album from './Album.svelte'
   import History from './History.svelte'
   import Live from './Live.svelte'
   import type { PhotoLoader, View } from './view'
@@ -18,6 +19,8 @@
 
 {#if view.kind === 'live'}
   <Live {view} {streets} {notice} />
+{:else if view.kind === 'album'}
+  <Album {view} {loadPhoto} {notice} />
 {:else}
   <History {view} {loadPhoto} {streets} {notice} />
 {/if}

@@ -1,11 +1,21 @@
-import { clock, longDay } from '../words/format'
+import { clock, dayOf, longDay } from '../words/format'
 import { dayAt } from '../logic/live'
-import type { PhotoLoader, PhotoSize, SharedPhoto } from './view'
+import { w } from '../words'
+import type { PhotoLoader, PhotoSize, Picture } from './view'
 
 const AT_ONCE = 3
 
-/** The local day and time of a photo. */
-export const takenText = ({ time, zone }: SharedPhoto): string => `${longDay(dayAt({ time, timeZone: zone }))}, ${clock(time, zone)}`
+/** The local day and time of a photo. In an album it has only a day, or the empty text. */
+export function takenText(photo: Picture): string {
+  if ('day' in photo) return photo.day ? longDay(dayOf(photo.day)) : ''
+  return `${longDay(dayAt({ time: photo.time, timeZone: photo.zone }))}, ${clock(photo.time, photo.zone)}`
+}
+
+/** What stands for a photo in a screen reader. */
+export function photoLabel(photo: Picture): string {
+  const taken = takenText(photo)
+  return taken ? w.shared.photo(taken) : w.shared.undatedPhoto
+}
 
 /** Loads the photos of one view. Thumbnails are loaded a few at a time and kept; large sizes never wait for them. */
 export class PhotoSource {

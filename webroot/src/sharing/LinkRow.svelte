@@ -12,8 +12,8 @@
   const s = w.sharing.list
 
   const name = $derived(linkName(share))
-  const content = $derived(share.kind === 'live' ? [share.device ? (devices.find(share.device)?.name ?? share.device) : w.family.newest] : [daysText(share), s.photos(share.photos)])
-  const facts = $derived([w.sharing.kinds[share.kind], ...content, ...(share.hidden_places.length ? [s.hiddenPlaces(share.hidden_places.length)] : []), share.password ? s.password : s.noPassword].filter((fact) => fact !== name))
+  const content = $derived(share.kind === 'live' ? [share.device ? (devices.find(share.device)?.name ?? share.device) : w.family.newest] : [share.album_name ?? daysText(share), s.photos(share.photos)])
+  const facts = $derived([w.sharing.kinds[share.kind], ...content, ...(share.hidden_places.length ? [s.hiddenPlaces(share.hidden_places.length)] : []), share.password ? s.password : s.noPassword].filter((fact) => fact && fact !== name))
   const ending = $derived(share.expired ? s.remove : s.revoke)
 </script>
 
@@ -22,6 +22,7 @@
     <p class:dim={share.expired}><b><bdi>{name}</bdi></b></p>
     <p class="dim">{facts.join(' · ')}</p>
     <p class="dim">{(share.expired ? s.expired : s.expires)(dateTime(share.expires))} · {share.last_used ? s.used(ago(share.last_used, devices.now)) : s.unused}</p>
+    {#if share.kind === 'album' && !share.album_name && !share.expired}<Trouble>{w.sharing.album.gone}</Trouble>{/if}
     {#if share.chat_photos && !share.expired}<Trouble>{s.chatPhotos(share.chat_photos)}</Trouble>{/if}
   </div>
   <p class="tools">

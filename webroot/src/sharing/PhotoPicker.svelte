@@ -1,18 +1,19 @@
 <script lang="ts">
-  import { clock, dateTime, dayOf, longDay } from '../words/format'
+  import { dateTime } from '../words/format'
   import SelectMark from '../photos/SelectMark.svelte'
   import Thumbnail from '../photos/Thumbnail.svelte'
-  import type { SharedDay, SharedPhoto } from '../shared/view'
+  import { takenText } from '../shared/photos'
+  import type { Picture, SharedPhoto } from '../shared/view'
   import { w } from '../words'
   import { LIMITS } from './links'
 
-  /** Chooses among the photos of these days. Pictures from chats are only chosen one by one. The arrow keys go from one to the next. */
-  let { days, fromChats, chosen, onchoose }: { days: SharedDay[]; fromChats: SharedPhoto[]; chosen: string[]; onchoose: (ids: string[]) => void } = $props()
+  /** Chooses among the photos of some days or of an album. Pictures from chats are only chosen one by one. The arrow keys go from one to the next. */
+  let { offered, fromChats, chosen, hint, onchoose }: { offered: Picture[]; fromChats: SharedPhoto[]; chosen: string[]; hint: string; onchoose: (ids: string[]) => void } = $props()
   const s = w.sharing.picker
   let focused = $state(0)
   let grid = $state<HTMLElement>()
 
-  const own = $derived(days.flatMap(({ date, photos }) => photos.map(({ id, time, zone }) => ({ id, label: s.photo(`${longDay(dayOf(date))}, ${clock(time, zone)}`) }))))
+  const own = $derived(offered.map((photo) => ({ id: photo.id, label: takenText(photo) ? s.photo(takenText(photo)) : w.shared.undatedPhoto })))
   const photos = $derived([...own, ...fromChats.map(({ id, time }) => ({ id, label: s.chatPhoto(dateTime(time)) }))])
   const isChosen = $derived(new Set(chosen))
   const isFull = $derived(chosen.length >= Math.min(photos.length, LIMITS.photos))
@@ -53,7 +54,7 @@
     {/each}
   </div>
   {#if fromChats.length}<p class="small">{s.fromChats(fromChats.length)}</p>{/if}
-  <p class="small dim">{s.copies} {photos.length > LIMITS.photos ? s.most(LIMITS.photos) : ''}</p>
+  <p class="small dim">{hint} {photos.length > LIMITS.photos ? s.most(LIMITS.photos) : ''}</p>
 {:else}
   <p class="dim">{s.empty}</p>
 {/if}

@@ -9,7 +9,7 @@
   import { streets } from '../state/streets.svelte'
   import { w } from '../words'
   import { sharingError } from './errors'
-  import { withheldText } from './links'
+  import { leftOutText, withheldText } from './links'
 
   /** The visitor's page in the whole window. A live position is reloaded as it is for a visitor. */
   let { load, onclose }: { load: () => Promise<Preview>; onclose: () => void } = $props()
@@ -22,6 +22,7 @@
   let dialog: HTMLDialogElement
 
   const isLive = $derived(preview.latest?.kind === 'live')
+  const describeWithheld = ({ kind, withheld, choices }: Preview) => (kind === 'album' ? leftOutText(withheld) : withheldText(withheld, choices.places))
   $effect(() => (isLive ? preview.poll() : undefined))
   onMount(() => {
     dialog.showModal()
@@ -33,7 +34,7 @@
 
 <dialog bind:this={dialog} {onclose} aria-labelledby={id} data-testid="preview">
   <div class="bar">
-    <p><b {id}>{s.title}</b> <span class="small dim">{preview.latest ? withheldText(preview.latest.withheld, preview.latest.choices.places) : ''}</span></p>
+    <p><b {id}>{s.title}</b> <span class="small dim">{preview.latest ? describeWithheld(preview.latest) : ''}</span></p>
     <button class="button plain icon tool" aria-label={s.close} title={s.close} onclick={() => dialog.close()}><X size={20} strokeWidth={1.75} /></button>
   </div>
   <div class="view">

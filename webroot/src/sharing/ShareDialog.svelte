@@ -29,7 +29,7 @@
 
 <dialog bind:this={dialog} onclose={forget} aria-labelledby={id} data-testid="share-dialog">
   <div class="title">
-    <h2 {id}>{created ? s.created.title : draft.isLive ? s.share.live : draft.from === draft.to ? s.share.day : s.share.trip}</h2>
+    <h2 {id}>{created ? s.created.title : draft.isLive ? s.share.live : draft.album ? s.share.album : draft.from === draft.to ? s.share.day : s.share.trip}</h2>
     <button class="button plain icon tool" aria-label={w.close} onclick={close}><X size={20} strokeWidth={1.75} /></button>
   </div>
   {#if created}<CreatedLink share={created} ondone={close} />{:else}<ShareForm {draft} oncreated={(share) => (created = share)} />{/if}

@@ -27,7 +27,7 @@
   listZones().then((all) => (hasZone = all.some((zone) => zone.enabled)), (e: unknown) => (problem = sharingError(e)))
 
   /** The hidden places and the chosen photos are only known once the days have been checked. */
-  const isReady = $derived(draft.hasValidScope && (draft.isLive || !!draft.checked))
+  const isReady = $derived(draft.hasValidScope && (draft.isLive || !!draft.checked) && (!draft.album || draft.photos.length > 0))
 
   $effect(() => draft.check())
 
@@ -55,14 +55,14 @@
         {#each devices.all?.filter(isOwnTracker) ?? [] as d (d.id)}<option value={d.id}>{d.name}</option>{/each}
       </select>
     </label>
-  {:else}
+  {:else if !draft.album}
     <div class="pair">
       <label><span class="small dim">{s.from}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.from} required /></label>
       <label><span class="small dim">{s.to}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.to} aria-invalid={!!draft.daysProblem} required /></label>
     </div>
     {#if draft.daysProblem}<p class="wrong" role="alert">{draft.daysProblem}</p>{/if}
   {/if}
-  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.title} maxlength={LIMITS.title} /></label>
+  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.title} placeholder={draft.album?.name} maxlength={LIMITS.title} /></label>
   <div class="pair">
     <label>
       <span class="small dim">{s.expires}</span>
@@ -77,9 +77,11 @@
   <p class="small dim" {id} hidden={!draft.password}>{s.passwordHint(LIMITS.shortestPassword)}</p>
   {#if draft.hasValidScope && draft.places.length}<PlaceSwitches {draft} />{/if}
   {#if !draft.isLive && hasPhotos()}
-    <Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (draft.hasPhotos = on)} />
+    {#if !draft.album}<Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (draft.hasPhotos = on)} />{/if}
     {#if draft.hasPhotos && draft.checked}
-      <PhotoPicker days={draft.checked.days} fromChats={draft.checked.choices.chat_photos} chosen={draft.photos} onchoose={(ids) => (draft.photos = ids)} />
+      {#if !draft.album || draft.offered.length}
+        <PhotoPicker offered={draft.offered} fromChats={draft.checked.choices.chat_photos} chosen={draft.photos} hint={draft.album ? w.sharing.album.copies : w.sharing.picker.copies} onchoose={(ids) => (draft.photos = ids)} />
+      {/if}
     {:else if draft.hasPhotos && draft.hasValidScope && !draft.checkError}
       <div class="skeleton"></div>
     {/if}

@@ -1,7 +1,8 @@
 import { type PlaceChoice, type Preview, previewRequest, type ShareRequest } from '../api/shares'
+import type { Picture } from '../shared/view'
 import type { ShareSubject } from './dialog.svelte'
 import { sharingError } from './errors'
-import { daysProblem, expiryAfter, LIFETIMES } from './links'
+import { daysProblem, expiryAfter, LIFETIMES, LIMITS } from './links'
 
 /** Typing a date passes through other dates. In milliseconds. */
 const TYPING_PAUSE = 300
@@ -9,6 +10,8 @@ const TYPING_PAUSE = 300
 /** The fields of the share dialog, and what a link with them would show. */
 export class LinkDraft {
   readonly isLive: boolean
+  /** Undefined unless an album is shared. */
+  readonly album: { id: string; name: string } | undefined
   readonly lifetimes: number[]
   from = $state('')
   to = $state('')
@@ -27,7 +30,8 @@ export class LinkDraft {
   #isHidden = $state<Record<string, boolean>>({})
   /** A text, so that a check with the same places does not start another. */
   readonly #hiddenIds = $derived(this.places.flatMap((place) => (this.hides(place) ? [place.id] : [])).join())
-  #picked = $state.raw<string[]>([])
+  /** Undefined until the user has chosen. */
+  #picked = $state.raw<string[] | undefined>()
   #attempt = $state(0)
   /** The first check starts at once. */
   #pause = 0
@@ -38,6 +42,7 @@ export class LinkDraft {
     this.lifetimes = all
     this.lifetime = usual
     if ('live' in subject) this.device = subject.device ?? ''
+    else if ('album' in subject) [this.album, this.hasPhotos] = [{ id: subject.album, name: subject.name }, true]
     else ({ from: this.from, to: this.to, title: this.title = '' } = subject)
   }
 
@@ -47,13 +52,19 @@ export class LinkDraft {
   }
 
   get hasValidScope(): boolean {
-    return this.isLive || (!!this.from && !!this.to && !this.daysProblem)
+    return this.isLive || !!this.album || (!!this.from && !!this.to && !this.daysProblem)
   }
 
-  /** The chosen photos, without those that other days have taken out of the picker. */
+  /** The photos that can be chosen, other than pictures of chats. */
+  get offered(): Picture[] {
+    return this.checked?.photos ?? this.checked?.days.flatMap((day) => day.photos) ?? []
+  }
+
+  /** The chosen photos, without those that other days have taken out of the picker. An album starts with all, if they fit into a link. */
   get photos(): string[] {
-    const offered = this.hasPhotos && this.checked ? [...this.checked.days.flatMap((day) => day.photos), ...this.checked.choices.chat_photos] : []
-    return offered.map(({ id }) => id).filter((id) => this.#picked.includes(id))
+    const ids = this.hasPhotos && this.checked ? [...this.offered, ...this.checked.choices.chat_photos].map(({ id }) => id) : []
+    const picked = new Set(this.#picked ?? (this.album && ids.length <= LIMITS.photos ? ids : []))
+    return ids.filter((id) => picked.has(id))
   }
 
   set photos(ids: string[]) {
@@ -95,6 +106,7 @@ export class LinkDraft {
   }
 
   #scope(photos: string[] | true): ShareRequest {
+    if (this.album) return { album: this.album.id, photos }
     return this.isLive ? { live: true, ...(this.device && { device: this.device }) } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean) }
   }
 }

@@ -32,7 +32,14 @@ export function daysProblem({ from, to }: SharedDays): string {
 export const daysText = ({ from, to }: Pick<Share, 'from' | 'to'>): string => (from ? dayRange(dayOf(from), dayOf(to ?? from)) : '')
 
 /** A link without a title is named after what it shows. */
-export const linkName = (share: Share): string => share.title || daysText(share) || w.sharing.kinds.live
+export const linkName = (share: Share): string => share.title || share.album_name || daysText(share) || w.sharing.kinds[share.kind]
+
+/** What the link to an album leaves out, or the empty text. */
+export function leftOutText(withheld: Preview['withheld']): string {
+  const s = w.sharing.album
+  const parts = (['photos', 'from_chats', 'videos', 'without_file'] as const).flatMap((reason) => (withheld[reason] ? [s.reasons[reason](withheld[reason])] : []))
+  return parts.length ? s.leftOut(w.list(parts)) : ''
+}
 
 /** What the privacy zones and hidden places remove from the stays and routes, or the empty text. */
 export function withheldText({ stays, routes }: Preview['withheld'], places: PlaceChoice[] = []): string {

@@ -2,7 +2,7 @@ import { plural } from './format'
 import type { shared as en } from './en-shared'
 
 export const shared: typeof en = {
-  untitled: { day: 'Ein geteilter Tag', trip: 'Eine geteilte Reise', live: 'Live-Standort' },
+  untitled: { day: 'Ein geteilter Tag', trip: 'Eine geteilte Reise', album: 'Ein geteiltes Album', live: 'Live-Standort' },
   map: 'Karte der geteilten Orte. Verschiebe sie mit den Pfeiltasten und zoome mit Plus und Minus.',
   loading: 'Wird geladen …',
   showAll: 'Alles zeigen',
@@ -11,8 +11,10 @@ export const shared: typeof en = {
   photoCount: (n) => plural(n, 'Foto'),
   photos: 'Fotos',
   photo: (when) => `Foto vom ${when}`,
+  undatedPhoto: 'Foto ohne Datum',
   photoFailed: 'Dieses Foto konnte nicht geladen werden.',
   empty: 'Für diesen Zeitraum gibt es nichts zu zeigen.',
+  emptyAlbum: 'In diesem Album gibt es keine Fotos zu zeigen.',
   expires: (when) => `Dieser Link läuft am ${when} ab.`,
   updated: (age) => `Aktualisiert ${age}`,
   accuracy: (distance) => `Auf ${distance} genau`,

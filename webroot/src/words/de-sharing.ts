@@ -6,13 +6,13 @@ const routes = (n: number): string => plural(n, 'Strecke', 'Strecken')
 
 export const sharing: typeof en = {
   links: 'Freigabelinks',
-  share: { day: 'Diesen Tag teilen', trip: 'Diese Reise teilen', days: 'Tag oder Reise teilen', live: 'Live-Standort teilen' },
-  kinds: { day: 'Tag', trip: 'Reise', live: 'Live-Standort' },
+  share: { day: 'Diesen Tag teilen', trip: 'Diese Reise teilen', album: 'Dieses Album teilen', days: 'Tag oder Reise teilen', live: 'Live-Standort teilen' },
+  kinds: { day: 'Tag', trip: 'Reise', album: 'Fotoalbum', live: 'Live-Standort' },
   preview: 'Vorschau',
   lead: 'Wer einen Link hat, kann ihn ohne Konto öffnen. Ein Link zeigt nur Standorte und die Fotos, die du ausgewählt hast.',
   list: {
     none: 'Du hast keine Freigabelinks.',
-    noneText: 'Erstelle einen hier oder über die Schaltfläche zum Teilen bei einem Tag oder einer Reise.',
+    noneText: 'Erstelle einen hier oder über die Schaltfläche zum Teilen bei einem Tag, einer Reise oder einem Album.',
     photos: (n) => (n ? plural(n, 'Foto') : 'Keine Fotos'),
     chatPhotos: (n) => `Dieser Link enthält ${plural(n, 'Bild', 'Bilder')} aus Chats.`,
     hiddenPlaces: (n) => plural(n, 'verborgener Ort', 'verborgene Orte'),
@@ -87,6 +87,20 @@ export const sharing: typeof en = {
     most: (n) => `Ein Link kann höchstens ${count(n)} Fotos enthalten.`,
     copies: 'Besucher erhalten verkleinerte Kopien ohne Metadaten und sehen, wann und wo sie aufgenommen wurden.',
   },
+  album: {
+    share: 'Album teilen',
+    shows: 'Besucher sehen den Namen des Albums oder deinen Titel und nur die ausgewählten Fotos. Fotos, die du später zum Album hinzufügst, werden nicht geteilt.',
+    copies: 'Besucher erhalten kleinere Kopien ohne Metadaten und erfahren, wann jedes Foto aufgenommen wurde, aber nicht wo.',
+    leftOut: (what) => `Ausgelassen: ${what}.`,
+    reasons: {
+      photos: (n) => `${plural(n, 'Foto')} aus Privatzonen`,
+      from_chats: (n) => `${plural(n, 'Bild', 'Bilder')} aus Chats`,
+      videos: (n) => plural(n, 'Video'),
+      without_file: (n) => `${plural(n, 'Foto')} ohne Datei`,
+    },
+    empty: 'Dieses Album hat keine Fotos, die geteilt werden können.',
+    gone: 'Das Album existiert nicht mehr. Dieser Link zeigt deshalb nichts.',
+  },
   created: {
     title: 'Dein Link ist fertig',
     once: 'Kopiere ihn jetzt. Er wird nicht noch einmal angezeigt.',
@@ -140,6 +154,7 @@ export const sharing: typeof en = {
     'too-many-shares': 'Du hast zu viele Links. Widerrufe zuerst einige.',
     'too-many-photos': 'Das sind zu viele Fotos für einen Link. Wähle weniger Tage oder Fotos.',
     'photo-not-shareable': 'Eines der ausgewählten Fotos lässt sich nicht mehr teilen. Prüfe die Auswahl und versuche es noch einmal.',
+    'album-unknown': 'Dieses Album existiert nicht mehr.',
     'device-unknown': 'Dieses Gerät gibt es nicht mehr.',
     'device-not-own': 'Dieses Gerät gehört jemand anderem.',
     'share-unknown': 'Diesen Link gibt es nicht mehr.',

@@ -2,7 +2,7 @@ import { plural } from './format'
 
 /** The page that visitors of a share link see. */
 export const shared = {
-  untitled: { day: 'A shared day', trip: 'A shared trip', live: 'Live position' },
+  untitled: { day: 'A shared day', trip: 'A shared trip', album: 'A shared album', live: 'Live position' },
   map: 'Map of the shared locations. Use the arrow keys to pan, and plus and minus to zoom.',
   loading: 'Loading…',
   showAll: 'Show everything',
@@ -11,8 +11,10 @@ export const shared = {
   photoCount: (n: number) => plural(n, 'photo'),
   photos: 'Photos',
   photo: (when: string) => `Photo from ${when}`,
+  undatedPhoto: 'Photo without a date',
   photoFailed: 'This photo could not be loaded.',
   empty: 'There is nothing to show for this time.',
+  emptyAlbum: 'This album has no photos to show.',
   expires: (when: string) => `This link expires on ${when}.`,
   updated: (age: string) => `Updated ${age}`,
   accuracy: (distance: string) => `Accurate to ${distance}`,

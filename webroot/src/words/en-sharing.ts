@@ -3,13 +3,13 @@ import { count, plural } from './format'
 /** Share links and privacy zones, as their owner sees them. */
 export const sharing = {
   links: 'Share links',
-  share: { day: 'Share this day', trip: 'Share this trip', days: 'Share a day or trip', live: 'Share live position' },
-  kinds: { day: 'Day', trip: 'Trip', live: 'Live position' },
+  share: { day: 'Share this day', trip: 'Share this trip', album: 'Share this album', days: 'Share a day or trip', live: 'Share live position' },
+  kinds: { day: 'Day', trip: 'Trip', album: 'Photo album', live: 'Live position' },
   preview: 'Preview',
   lead: 'Anyone with a link can open it without an account. A link shows only locations and the photos that you chose.',
   list: {
     none: 'You have no share links.',
-    noneText: 'Create one here, or with the Share button of a day or a trip.',
+    noneText: 'Create one here, or with the Share button of a day, a trip or an album.',
     photos: (n: number) => (n ? plural(n, 'photo') : 'No photos'),
     chatPhotos: (n: number) => `This link includes ${plural(n, 'picture')} from chats.`,
     hiddenPlaces: (n: number) => plural(n, 'hidden place'),
@@ -84,6 +84,20 @@ export const sharing = {
     most: (n: number) => `A link can hold at most ${count(n)} photos.`,
     copies: 'Visitors get smaller copies without metadata, and see when and where each was taken.',
   },
+  album: {
+    share: 'Share album',
+    shows: 'Visitors see the album’s name or your title, and only the selected photos. Photos that you add to the album later are not shared.',
+    copies: 'Visitors get smaller copies without metadata, and learn when each was taken, but not where.',
+    leftOut: (what: string) => `Left out: ${what}.`,
+    reasons: {
+      photos: (n: number) => `${plural(n, 'photo')} from privacy zones`,
+      from_chats: (n: number) => `${plural(n, 'picture')} from chats`,
+      videos: (n: number) => plural(n, 'video'),
+      without_file: (n: number) => `${plural(n, 'photo')} without a file`,
+    },
+    empty: 'This album has no photos that can be shared.',
+    gone: 'The album no longer exists, so this link shows nothing.',
+  },
   created: {
     title: 'Your link is ready',
     once: 'Copy it now. It is not shown again.',
@@ -137,6 +151,7 @@ export const sharing = {
     'too-many-shares': 'You have too many links. Revoke some first.',
     'too-many-photos': 'These are too many photos for one link. Choose fewer days or photos.',
     'photo-not-shareable': 'One of the selected photos can no longer be shared. Check the selection and try again.',
+    'album-unknown': 'This album no longer exists.',
     'device-unknown': 'This device no longer exists.',
     'device-not-own': 'This device belongs to someone else.',
     'share-unknown': 'This link no longer exists.',

@@ -5355,7 +5355,7 @@ paths:
       tags: [sharing]
       operationId: createShare
       x-access: member
-      summary: Create a link to some days or to the live position.
+      summary: Create a link to some days, to an album or to the live position.
       requestBody:
         required: true
         content:
@@ -6622,15 +6622,16 @@ components:
   schemas:
     ShareRequest:
       type: object
-      description: Give either `from` or `live`.
+      description: Give one of `from`, `album` and `live`.
       properties:
+        album: {type: string, description: An ID from `/api/photos/albums`. Its link shows only photos.}
         from: {type: string, format: date, description: The first local day.}
         to: {type: string, format: date, description: 'The last local day, by default the first. At most 366 days.'}
         photos:
           type: [boolean, array]
           items: {type: string}
           maxItems: 1000
-          description: IDs from `/api/photos`, or true for all that may be shared now, except pictures of chats. By default there are none.
+          description: IDs from `/api/photos`, or true for all that may be shared now, except pictures of chats. By default, days have none and an album has all.
         hidden_places:
           type: array
           items: {type: string}
@@ -6638,7 +6639,7 @@ components:
           description: IDs from `/api/places` or a preview. The link hides each like a privacy zone.
         live: {type: boolean, description: Shares the current position.}
         device: {type: string, description: 'The device of a live link. By default, the own one that reported last.'}
-        title: {type: string, maxLength: 100, description: Visitors see it.}
+        title: {type: string, maxLength: 100, description: 'Visitors see it, or else the current name of the album.'}
         expires:
           type: string
           format: date-time
@@ -6649,11 +6650,13 @@ components:
       required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used, hidden_places]
       properties:
         id: {type: string, format: uuid}
-        kind: {type: string, enum: [day, trip, live]}
+        kind: {type: string, enum: [day, trip, live, album]}
         title: {type: string}
         from: {type: [string, 'null'], format: date}
         to: {type: [string, 'null'], format: date}
         device: {type: [string, 'null']}
+        album: {type: string, description: The ID of a shared album.}
+        album_name: {type: [string, 'null'], description: Only in the list. Null if the link has no album or it no longer exists.}
         photos: {type: integer, description: The number of chosen photos.}
         chat_photos: {type: integer, description: Only in the list. How many of them are from chats.}
         hidden_places: {type: array, items: {type: string}}
@@ -6689,7 +6692,7 @@ components:
       description: What a link shows, without its owner's privacy zones. Each `zone` is an IANA time zone.
       required: [kind, title, from, to, expires, bounds, distance_m, position, days]
       properties:
-        kind: {type: string, enum: [day, trip, live]}
+        kind: {type: string, enum: [day, trip, live, album]}
         title: {type: string}
         from: {type: [string, 'null'], format: date}
         to: {type: [string, 'null'], format: date}
@@ -6711,6 +6714,10 @@ components:
             time: {type: string, format: date-time}
             accuracy: {type: [number, 'null'], description: Metres.}
         days: {type: array, items: {$ref: '#/components/schemas/SharedDay'}}
+        photos:
+          type: array
+          description: Only of an album, which has no `days`. The oldest first, then those without a date.
+          items: {$ref: '#/components/schemas/SharedAlbumPhoto'}
         withheld:
           type: object
           description: Only in a preview. How many were left out or shortened.
@@ -6719,6 +6726,9 @@ components:
             stays: {type: integer}
             routes: {type: integer}
             photos: {type: integer}
+            from_chats: {type: integer, description: Only of an album. Its pictures of chats.}
+            videos: {type: integer, description: Only of an album.}
+            without_file: {type: integer, description: Only of an album. Its photos that have only a sidecar.}
         choices:
           type: object
           description: Only in a preview. What the owner decides one by one.
@@ -6778,6 +6788,14 @@ components:
         photos:
           type: array
           items: {$ref: '#/components/schemas/SharedPhoto'}
+    SharedAlbumPhoto:
+      type: object
+      required: [id, day, width, height]
+      properties:
+        id: {type: string}
+        day: {type: [string, 'null'], format: date, description: The local day.}
+        width: {type: integer}
+        height: {type: integer}
     SharedPhoto:
       type: object
       required: [id, time, zone, lon, lat, width, height]

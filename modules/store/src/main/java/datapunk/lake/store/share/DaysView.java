@@ -98,6 +98,7 @@ final class DaysView {
         return new SharedView(
                 result,
                 Optional.empty(),
+                Optional.empty(),
                 bounds.toBox(),
                 withheld,
                 choices.map(LinkChoices::build).orElse(SharedView.Choices.NONE));

@@ -1,6 +1,7 @@
 package datapunk.lake.store.share;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.SharedView;
 import datapunk.lake.bus.store.share.SharedView.PlaceChoice;
 import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
@@ -8,10 +9,13 @@ import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.ways.PlaceId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Collects the places and the pictures of chats that the owner of a link decides on. For one use. */
@@ -33,6 +37,24 @@ final class LinkChoices {
             throw Fault.user(
                             "hidden-place-unknown",
                             "A place to hide does not exist or has moved. Choose the places again.")
+                    .exception();
+        }
+    }
+
+    /**
+     * Refuses too many photos, and a chosen one that the link would not show.
+     *
+     * @param shown the items of each photo that it would show
+     * @param rule tells the user which photos can be shared
+     */
+    static void requirePhotos(Optional<List<UUID>> chosen, List<List<UUID>> shown, String rule) {
+        if (shown.size() > ShareApi.MAX_PHOTOS) {
+            throw ShareApi.TOO_MANY_PHOTOS.exception();
+        }
+        Set<UUID> refused = new HashSet<>(chosen.orElse(List.of()));
+        shown.forEach(items -> items.forEach(refused::remove));
+        if (!refused.isEmpty()) {
+            throw Fault.user("photo-not-shareable", refused.size() + " of the chosen photos cannot be shared. " + rule)
                     .exception();
         }
     }

@@ -39,6 +39,11 @@ final class LiveView {
         var bounds = new ViewBounds();
         position.ifPresent(shown -> bounds.add(shown.lon(), shown.lat()));
         return new SharedView(
-                List.of(), position, bounds.toBox(), new SharedView.Withheld(0, 0, 0), SharedView.Choices.NONE);
+                List.of(),
+                position,
+                Optional.empty(),
+                bounds.toBox(),
+                new SharedView.Withheld(0, 0, 0),
+                SharedView.Choices.NONE);
     }
 }

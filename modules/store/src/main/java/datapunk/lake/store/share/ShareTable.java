@@ -24,10 +24,8 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -84,12 +82,16 @@ public final class ShareTable {
                         asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content(), true)));
     }
 
-    private static SharedView view(
-            LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content, boolean isForOwner) {
-        List<HiddenArea> areas = zones.stream()
+    private static List<HiddenArea> listAreas(List<PrivacyZone> zones) {
+        return zones.stream()
                 .filter(PrivacyZone::enabled)
                 .map(PrivacyZone::hiddenArea)
                 .toList();
+    }
+
+    private static SharedView view(
+            LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content, boolean isForOwner) {
+        List<HiddenArea> areas = listAreas(zones);
         return switch (content) {
             case ShareContent.Days days -> {
                 List<HiddenArea> all = new ArrayList<>(areas);
@@ -98,6 +100,7 @@ public final class ShareTable {
                         isForOwner ? Optional.of(new LinkChoices(snapshot, new RouteClipper(areas))) : Optional.empty();
                 yield new DaysView(snapshot, new RouteClipper(all), days, choices).build();
             }
+            case ShareContent.Album album -> new AlbumView(snapshot, new RouteClipper(areas), album).build();
             case ShareContent.Live live -> LiveView.build(snapshot, new RouteClipper(areas), live);
         };
     }
@@ -110,13 +113,17 @@ public final class ShareTable {
     }
 
     private static Checked check(LakeSnapshot snapshot, ShareContent content) {
-        if (content instanceof ShareContent.Days days) {
-            LinkChoices.requirePlaces(snapshot, days.hiddenPlaces());
-        }
         List<PrivacyZone> zones = ZoneReader.read(snapshot);
-        return new Checked(
-                content instanceof ShareContent.Days days ? choosePhotos(snapshot, zones, days) : content,
-                zones.stream().filter(PrivacyZone::home).toList());
+        ShareContent checked = switch (content) {
+            case ShareContent.Days days -> {
+                LinkChoices.requirePlaces(snapshot, days.hiddenPlaces());
+                yield choosePhotos(snapshot, zones, days);
+            }
+            case ShareContent.Album album ->
+                new AlbumView(snapshot, new RouteClipper(listAreas(zones)), album).choosePhotos();
+            case ShareContent.Live live -> live;
+        };
+        return new Checked(checked, zones.stream().filter(PrivacyZone::home).toList());
     }
 
     /** Lists the photos one by one, so that a later import adds none to the link. */
@@ -126,18 +133,10 @@ public final class ShareTable {
         }
         List<SharedView.SharedPhoto> shown =
                 view(snapshot, zones, days, true).photos().toList();
-        if (shown.size() > ShareApi.MAX_PHOTOS) {
-            throw ShareApi.TOO_MANY_PHOTOS.exception();
-        }
-        Set<UUID> refused = new HashSet<>(days.photos().orElse(List.of()));
-        shown.forEach(photo -> photo.items().forEach(refused::remove));
-        if (!refused.isEmpty()) {
-            throw Fault.user(
-                            "photo-not-shareable",
-                            refused.size() + " of the chosen photos cannot be shared. A photo must be from these"
-                                    + " days, and have a position outside your privacy zones and hidden places.")
-                    .exception();
-        }
+        LinkChoices.requirePhotos(
+                days.photos(),
+                shown.stream().map(SharedView.SharedPhoto::items).toList(),
+                "A photo must be from these days, and have a position outside your privacy zones and hidden places.");
         List<UUID> items = shown.stream().map(photo -> photo.id().item()).toList();
         return new ShareContent.Days(days.first(), days.last(), Optional.of(items), days.hiddenPlaces());
     }
@@ -145,6 +144,8 @@ public final class ShareTable {
     private Future<Share> insert(ShareApi.CreateShare asked, Checked checked) {
         Optional<ShareContent.Days> days =
                 checked.content() instanceof ShareContent.Days some ? Optional.of(some) : Optional.empty();
+        Optional<ShareContent.Album> album =
+                checked.content() instanceof ShareContent.Album some ? Optional.of(some) : Optional.empty();
         List<PrivacyZone> homes = checked.homes();
         return writes.list(
                         "share_create",
@@ -156,6 +157,7 @@ public final class ShareTable {
                         days.map(ShareContent.Days::first).orElse(null),
                         days.map(ShareContent.Days::last).orElse(null),
                         days.flatMap(ShareContent.Days::photos)
+                                .or(() -> album.flatMap(ShareContent.Album::photos))
                                 .orElse(List.of())
                                 .toArray(UUID[]::new),
                         checked.content() instanceof ShareContent.Live live
@@ -169,15 +171,18 @@ public final class ShareTable {
                         homes.stream().map(PrivacyZone::radius).toArray(Integer[]::new),
                         days.map(ShareContent.Days::hiddenPlaces)
                                 .orElse(List.of())
-                                .toArray(String[]::new))
+                                .toArray(String[]::new),
+                        album.map(ShareContent.Album::id).orElse(null))
                 .map(created -> created.stream().findAny().orElseThrow(TOO_MANY::exception));
     }
 
     private static ShareApi.Shares readAll(List<Row> rows) {
         return new ShareApi.Shares(
                 rows.stream().map(ShareTable::read).toList(),
+                rows.stream().collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getInteger("chat_photos"))),
                 rows.stream()
-                        .collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getInteger("chat_photos"))));
+                        .filter(row -> row.getString("album_name") != null)
+                        .collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getString("album_name"))));
     }
 
     private static Share requireOne(List<Share> found) {
@@ -191,21 +196,25 @@ public final class ShareTable {
         return read(row);
     }
 
-    private static Share read(Row row) {
-        Instant created = row.getOffsetDateTime("created").toInstant();
+    private static ShareContent readContent(Row row, Instant created) {
+        Optional<List<UUID>> photos = Optional.of(List.of(row.getArrayOfUUIDs("photos")));
+        if (row.getString("album") != null) {
+            return new ShareContent.Album(row.getString("album"), photos);
+        }
         LocalDate first = row.getLocalDate("first_day");
-        ShareContent content = first == null
+        return first == null
                 ? new ShareContent.Live(Optional.ofNullable(row.getString("device")), created)
                 : new ShareContent.Days(
-                        first,
-                        row.getLocalDate("last_day"),
-                        Optional.of(List.of(row.getArrayOfUUIDs("photos"))),
-                        List.of(row.getArrayOfStrings("hidden_places")));
+                        first, row.getLocalDate("last_day"), photos, List.of(row.getArrayOfStrings("hidden_places")));
+    }
+
+    private static Share read(Row row) {
+        Instant created = row.getOffsetDateTime("created").toInstant();
         return new Share(
                 new Owner(row.getInteger("shard_key")),
                 row.getUUID("id"),
                 row.getString("title"),
-                content,
+                readContent(row, created),
                 Optional.ofNullable(row.getString("password_hash")),
                 created,
                 row.getOffsetDateTime("expires").toInstant(),

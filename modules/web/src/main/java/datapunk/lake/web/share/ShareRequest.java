@@ -28,16 +28,11 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
     private static final String PHOTO_IDS = "true, false or a list of IDs from GET /api/photos";
 
     static ShareRequest parse(RoutingContext ctx, Instant now) {
-        boolean isLive = Boolean.TRUE.equals(BodyFields.read(ctx).json().getValue("live"));
-        BodyFields body = isLive
-                ? BodyFields.read(ctx).allow("live", "device", "title", "expires", "password")
-                : BodyFields.read(ctx)
-                        .allow("from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
+        BodyFields body = BodyFields.read(ctx);
+        boolean isLive = Boolean.TRUE.equals(body.json().getValue("live"));
         body.find("live", Boolean.class);
-        ShareContent content = isLive
-                ? new ShareContent.Live(
-                        body.find("device", String.class, "a device ID", id -> id.matches("[a-z0-9-]{1,100}")), now)
-                : parseDays(body);
+        ShareContent content =
+                isLive ? parseLive(body, now) : body.json().containsKey("album") ? parseAlbum(body) : parseDays(body);
         int maxDays = isLive ? MAX_LIVE_DAYS : MAX_DAYS;
         Instant expires = body.parse("expires", "a timestamp such as 2030-01-31T00:00:00Z", Instant::parse)
                 .orElse(now.plus(isLive ? Duration.ofHours(1) : Duration.ofDays(30)))
@@ -55,22 +50,41 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
         return new ShareRequest(body.findLine("title").orElse(""), content, expires, password);
     }
 
+    private static ShareContent parseLive(BodyFields body, Instant now) {
+        body.allow("live", "device", "title", "expires", "password");
+        return new ShareContent.Live(
+                body.find("device", String.class, "a device ID", id -> id.matches("[a-z0-9-]{1,100}")), now);
+    }
+
+    private static ShareContent parseAlbum(BodyFields body) {
+        body.allow("album", "photos", "title", "expires", "password", "live");
+        String expected = "an ID from GET /api/photos/albums";
+        String id = body.find("album", String.class, expected, text -> !text.isEmpty() && text.indexOf(0) < 0)
+                .orElseThrow(() -> BodyFields.invalid("album", expected));
+        return new ShareContent.Album(id, findPhotos(body, true));
+    }
+
     private static ShareContent parseDays(BodyFields body) {
+        body.allow("from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
         LocalDate first = findDate(body, "from")
-                .orElseThrow(() -> BodyFields.malformed(
-                        "Give the first day in the field from, or set live to true to share your position."));
+                .orElseThrow(
+                        () -> BodyFields.malformed(
+                                "Give the first day in the field from, an album in the field album, or set live to true to share your position."));
         LocalDate last = findDate(body, "to").orElse(first);
         if (last.isBefore(first) || ChronoUnit.DAYS.between(first, last) >= MAX_DAYS) {
             throw BodyFields.malformed(
                     "The last day must not be before the first, and a link can show at most " + MAX_DAYS + " days.");
         }
-        Optional<List<UUID>> photos =
-                switch (body.find("photos", Object.class, PHOTO_IDS, _ -> true).orElse(false)) {
-                    case Boolean all -> all ? Optional.empty() : Optional.of(List.of());
-                    case JsonArray ids -> Optional.of(parsePhotos(ids));
-                    default -> throw BodyFields.invalid("photos", PHOTO_IDS);
-                };
-        return new ShareContent.Days(first, last, photos, parseHiddenPlaces(body));
+        return new ShareContent.Days(first, last, findPhotos(body, false), parseHiddenPlaces(body));
+    }
+
+    /** Returns nothing for all photos. */
+    private static Optional<List<UUID>> findPhotos(BodyFields body, boolean areAllByDefault) {
+        return switch (body.find("photos", Object.class, PHOTO_IDS, _ -> true).orElse(areAllByDefault)) {
+            case Boolean all -> all ? Optional.empty() : Optional.of(List.of());
+            case JsonArray ids -> Optional.of(parsePhotos(ids));
+            default -> throw BodyFields.invalid("photos", PHOTO_IDS);
+        };
     }
 
     private static List<String> parseHiddenPlaces(BodyFields body) {

@@ -61,7 +61,8 @@ public final class ShareRoutes {
         readAll(ctx)
                 .map(all -> all.shares().stream()
                         .map(share -> describe(share)
-                                .put("chat_photos", all.chatPhotos().get(share.id())))
+                                .put("chat_photos", all.chatPhotos().get(share.id()))
+                                .put("album_name", all.albumNames().get(share.id())))
                         .toList())
                 .onComplete(shares -> Responses.reply(ctx, JsonObject.of("shares", shares)), ctx::fail);
     }
@@ -147,6 +148,13 @@ public final class ShareRoutes {
                         .putNull("device")
                         .put("photos", days.photos().orElseThrow().size())
                         .put("hidden_places", days.hiddenPlaces());
+            case ShareContent.Album album ->
+                json.putNull("from")
+                        .putNull("to")
+                        .putNull("device")
+                        .put("album", album.id())
+                        .put("photos", album.photos().orElseThrow().size())
+                        .put("hidden_places", List.of());
             case ShareContent.Live live ->
                 json.putNull("from")
                         .putNull("to")

@@ -8,6 +8,7 @@ import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareContent;
+import datapunk.lake.bus.store.share.SharedAlbum;
 import datapunk.lake.bus.store.share.SharedView;
 import datapunk.lake.bus.store.share.SharedView.SharedDay;
 import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
@@ -50,11 +51,7 @@ final class ViewJson {
             out.writeStartObject();
             new ViewJson(out).writeView(heading, view);
             if (isForOwner) {
-                out.writeObjectFieldStart("withheld");
-                out.writeNumberField("stays", view.withheld().stays());
-                out.writeNumberField("routes", view.withheld().routes());
-                out.writeNumberField("photos", view.withheld().photos());
-                out.writeEndObject();
+                new ViewJson(out).writeWithheld(view);
                 new ViewJson(out).writeChoices(view.choices());
             }
             out.writeEndObject();
@@ -66,7 +63,8 @@ final class ViewJson {
 
     private void writeView(Heading heading, SharedView view) throws IOException {
         out.writeStringField("kind", heading.content().kind());
-        out.writeStringField("title", heading.title());
+        Optional<String> albumName = view.album().flatMap(SharedAlbum::name);
+        out.writeStringField("title", heading.title().isEmpty() ? albumName.orElse("") : heading.title());
         if (heading.content() instanceof ShareContent.Days days) {
             out.writeStringField("from", days.first().toString());
             out.writeStringField("to", days.last().toString());
@@ -81,6 +79,23 @@ final class ViewJson {
                 view.days().stream().mapToLong(ViewJson::sumMetres).sum());
         writeOptional("position", view.position(), this::writePosition);
         writeArray("days", view.days(), this::writeDay);
+        if (view.album().isPresent()) {
+            writeArray("photos", view.album().get().photos(), this::writeAlbumPhoto);
+        }
+    }
+
+    private void writeWithheld(SharedView view) throws IOException {
+        out.writeObjectFieldStart("withheld");
+        out.writeNumberField("stays", view.withheld().stays());
+        out.writeNumberField("routes", view.withheld().routes());
+        out.writeNumberField("photos", view.withheld().photos());
+        if (view.album().isPresent()) {
+            SharedAlbum.LeftOut leftOut = view.album().get().leftOut();
+            out.writeNumberField("from_chats", leftOut.fromChats());
+            out.writeNumberField("videos", leftOut.videos());
+            out.writeNumberField("without_file", leftOut.withoutFile());
+        }
+        out.writeEndObject();
     }
 
     private void writeChoices(SharedView.Choices choices) throws IOException {
@@ -144,6 +159,13 @@ final class ViewJson {
         out.writeStringField("time", Instant.ofEpochMilli(photo.id().time()).toString());
         out.writeStringField("zone", photo.zone());
         writeLonLat(photo.lon(), photo.lat());
+        out.writeNumberField("width", photo.width());
+        out.writeNumberField("height", photo.height());
+    }
+
+    private void writeAlbumPhoto(SharedAlbum.AlbumPhoto photo) throws IOException {
+        out.writeStringField("id", photo.id().text());
+        writeOptional("day", photo.day(), day -> out.writeString(day.toString()));
         out.writeNumberField("width", photo.width());
         out.writeNumberField("height", photo.height());
     }

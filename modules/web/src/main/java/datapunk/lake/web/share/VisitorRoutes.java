@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
+import datapunk.lake.bus.store.share.SharedAlbum.AlbumPhoto;
 import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.media.MediaRoutes;
@@ -28,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,10 +110,10 @@ public final class VisitorRoutes {
     private void sendPhoto(RoutingContext ctx) {
         Share share = Visit.of(ctx).share();
         int size = MediaRoutes.readSize(ctx);
-        ItemId id = ItemId.parse(Params.path(ctx, "id")).filter(ItemId::hasTime).orElseThrow(PHOTO_UNKNOWN::exception);
+        ItemId id = ItemId.parse(Params.path(ctx, "id")).orElseThrow(PHOTO_UNKNOWN::exception);
         RequestScope scope = Responses.scopeOf(ctx);
-        findPhoto(share, id, scope)
-                .map(photo -> new MediaApi.Item(share.owner(), photo.file()))
+        findFile(share, id, scope)
+                .map(file -> new MediaApi.Item(share.owner(), file.orElseThrow(PHOTO_UNKNOWN::exception)))
                 .compose(file -> bus.ask(
                                 MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(file, size, true, scope::isClosed))
                         .recover(error ->
@@ -128,21 +130,33 @@ public final class VisitorRoutes {
                         .contains(known.fault().category());
     }
 
-    /** Builds the view of the days around the photo, so that the same rules decide as for the page. */
-    private Future<SharedPhoto> findPhoto(Share share, ItemId id, RequestScope scope) {
-        if (!(share.content() instanceof ShareContent.Days days)) {
-            throw PHOTO_UNKNOWN.exception();
-        }
+    /** Builds the part of the view that has the photo, so that the same rules decide as for the page. */
+    private Future<Optional<ItemId>> findFile(Share share, ItemId id, RequestScope scope) {
+        return switch (share.content()) {
+            case ShareContent.Days days ->
+                views.read(share.owner(), narrow(days, id), scope)
+                        .map(view -> view.photos()
+                                .filter(photo -> photo.id().equals(id))
+                                .map(SharedPhoto::file)
+                                .findAny());
+            case ShareContent.Album album ->
+                views.read(share.owner(), new ShareContent.Album(album.id(), album.photos(), Optional.of(id)), scope)
+                        .map(view -> view.album().orElseThrow().photos().stream()
+                                .filter(photo -> photo.id().equals(id))
+                                .map(AlbumPhoto::file)
+                                .findAny());
+            case ShareContent.Live _ -> throw PHOTO_UNKNOWN.exception();
+        };
+    }
+
+    /** The shared days around a photo. */
+    private static ShareContent narrow(ShareContent.Days days, ItemId id) {
         LocalDate date = LocalDate.ofInstant(Instant.ofEpochMilli(id.time()), ZoneOffset.UTC);
         LocalDate first = Collections.max(List.of(days.first(), date.minusDays(2)));
         LocalDate last = Collections.min(List.of(days.last(), date.plusDays(2)));
-        if (last.isBefore(first)) {
+        if (!id.hasTime() || last.isBefore(first)) {
             throw PHOTO_UNKNOWN.exception();
         }
-        return views.read(share.owner(), new ShareContent.Days(first, last, days.photos(), days.hiddenPlaces()), scope)
-                .map(view -> view.photos()
-                        .filter(photo -> photo.id().equals(id))
-                        .findAny()
-                        .orElseThrow(PHOTO_UNKNOWN::exception));
+        return new ShareContent.Days(first, last, days.photos(), days.hiddenPlaces());
     }
 }

@@ -39,6 +39,7 @@ class ShareViewsVerticleTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 new SharedView.Withheld(query, 0, 0),
                 SharedView.Choices.NONE);
     }

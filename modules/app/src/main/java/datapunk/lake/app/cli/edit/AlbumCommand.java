@@ -1,10 +1,9 @@
 package datapunk.lake.app.cli.edit;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.AlbumNames;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.TextFormat;
-import datapunk.lake.bus.Fault;
-import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -75,7 +74,8 @@ final class AlbumCommand implements Runnable {
                 edit.put("album", UUID.randomUUID().toString());
                 EditCommand.report(options, client.add(edit), "Album created.");
             } else {
-                JsonObject edit = change.action.toCorrection().put("album", findId(client.listAlbums(), change.album));
+                JsonObject edit =
+                        change.action.toCorrection().put("album", AlbumNames.findId(client.listAlbums(), change.album));
                 EditCommand.report(
                         options, client.add(edit), change.action.delete ? "Album deleted." : "Album changed.");
             }
@@ -96,21 +96,5 @@ final class AlbumCommand implements Runnable {
             options.terminal()
                     .say("  %s: %s (ID: %s)".formatted(album.getString("title"), size, album.getString("id")));
         }
-    }
-
-    /** An ID outranks a name, so that each of two albums with the same name can be chosen. */
-    private static String findId(List<JsonObject> albums, String given) {
-        if (albums.stream().anyMatch(album -> album.getString("id").equals(given))) {
-            return given;
-        }
-        List<JsonObject> named = albums.stream()
-                .filter(album -> album.getString("title").equalsIgnoreCase(given))
-                .toList();
-        if (named.size() != 1) {
-            String problem = named.isEmpty() ? "Album not found." : "Several albums have this name, so use an ID.";
-            throw Fault.user("album-unknown", problem + " List them with: " + CommandName.with("edit album"))
-                    .exception();
-        }
-        return named.getFirst().getString("id");
     }
 }

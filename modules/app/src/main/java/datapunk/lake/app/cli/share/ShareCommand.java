@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.AlbumNames;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.ShareClient;
 import datapunk.lake.model.program.CommandName;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Creates, lists and revokes share links. */
 @Command(
         name = "share",
-        description = "Share a day, a trip or your live position by link, without your privacy zones.",
+        description = "Share a day, a trip, an album or your live position by link, without your privacy zones.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = ZonesCommand.class)
 public final class ShareCommand implements Runnable {
@@ -77,6 +78,23 @@ public final class ShareCommand implements Runnable {
     }
 
     @Command(
+            name = "album",
+            description = {
+                "Share the photos that are in an album now, without their positions.",
+                "Videos, pictures of chats and photos from your privacy zones are left out.",
+                "Example: ${sys:lake.command:-./lake} share album \"Japan 2019\" --for 7d"
+            })
+    void shareAlbum(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ALBUM", description = "Name or ID of the album.") String album,
+            @Mixin LinkOptions link) {
+        create(
+                options,
+                link,
+                client -> JsonObject.of("album", AlbumNames.findId(new EditClient(client.lake()).listAlbums(), album)));
+    }
+
+    @Command(
             name = "live",
             description = {"Share your current position.", "Example: ${sys:lake.command:-./lake} share live --for 2h"})
     void shareLive(
@@ -93,13 +111,14 @@ public final class ShareCommand implements Runnable {
     @Command(name = "revoke", description = "Revoke a link. It stops working at once.")
     void revoke(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "LINK", description = "The link's ID or title.") String wanted) {
+            @Parameters(paramLabel = "LINK", description = "The link's ID, its title, or else the name of its album.")
+                    String wanted) {
         ShareOutput.print(
                 options,
                 shared.json,
                 client -> {
-                    JsonObject link =
-                            ShareOutput.select(client.list().getJsonArray("shares"), "title", wanted, "share");
+                    JsonObject link = ShareOutput.select(
+                            client.list().getJsonArray("shares"), "title", ShareText::getHeading, wanted, "share");
                     client.revoke(link.getString("id"));
                     return link;
                 },

@@ -33,15 +33,21 @@ final class ShareOutput {
         }
     }
 
+    /** The one element with this name in a field, or with an ID that starts like this. */
+    static JsonObject select(JsonArray all, String nameField, String wanted, String command) {
+        return select(all, nameField, one -> one.getString(nameField), wanted, command);
+    }
+
     /**
      * The one element with this name, or with an ID that starts like this.
      *
      * @param command lists the elements
      */
-    static JsonObject select(JsonArray all, String nameField, String wanted, String command) {
+    static JsonObject select(
+            JsonArray all, String nameField, Function<JsonObject, String> name, String wanted, String command) {
         List<JsonObject> found = EditClient.objects(all)
                 .filter(one -> !wanted.isEmpty())
-                .filter(one -> wanted.equalsIgnoreCase(one.getString(nameField))
+                .filter(one -> wanted.equalsIgnoreCase(name.apply(one))
                         || (wanted.length() >= ShareText.SHORT_ID
                                 && one.getString("id").startsWith(wanted)))
                 .toList();

@@ -4,6 +4,7 @@ import static datapunk.lake.app.client.EditClient.objects;
 
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -33,7 +34,7 @@ final class ShareText {
                         link.getValue("last_used") instanceof String time
                                 ? "last used " + formatTime(time)
                                 : "never used",
-                        link.getString("title")))
+                        getHeading(link)))
                 .toList();
         TextFormat.table(rows).forEach(out::say);
         if (rows.isEmpty()) {
@@ -41,10 +42,18 @@ final class ShareText {
         }
     }
 
+    /** The title of a listed link, or else the name of its album. */
+    static String getHeading(JsonObject link) {
+        String title = link.getString("title");
+        return title.isEmpty() && link.getValue("album_name") instanceof String name ? name : title;
+    }
+
     static String describeContent(JsonObject link) {
         String shown = switch (link.getString("kind")) {
             case "day" -> link.getString("from");
             case "trip" -> link.getString("from") + " to " + link.getString("to");
+            case "album" ->
+                link.containsKey("album_name") && link.getValue("album_name") == null ? "a removed album" : "an album";
             default -> "live position" + (link.getValue("device") instanceof String device ? " of " + device : "");
         };
         int photos = link.getInteger("photos", 0);
@@ -57,13 +66,42 @@ final class ShareText {
 
     /** Says what a visitor would see now. */
     static void printPreview(JsonObject view, Terminal out) {
-        if (view.getString("kind").equals("live")) {
-            out.say(
-                    view.getValue("position") == null
-                            ? "No position is visible yet. Visitors see one when your device reports from outside your privacy zones."
-                            : "Visitors see your current position, except in your privacy zones.");
-            return;
+        switch (view.getString("kind")) {
+            case "live" ->
+                out.say(
+                        view.getValue("position") == null
+                                ? "No position is visible yet. Visitors see one when your device reports from outside your privacy zones."
+                                : "Visitors see your current position, except in your privacy zones.");
+            case "album" -> printAlbum(view, out);
+            default -> printDays(view, out);
         }
+    }
+
+    private static void printAlbum(JsonObject view, Terminal out) {
+        int photos = view.getJsonArray("photos").size();
+        out.say(
+                photos == 0
+                        ? "This album has nothing to show."
+                        : "Visitors see " + TextFormat.number(photos, "photo") + " under the heading \""
+                                + view.getString("title")
+                                + "\". Photos that you add to the album later are not shared.");
+        if (photos > ShareApi.MAX_PHOTOS) {
+            out.say("That is too many for one link. Choose some of them in the web interface.");
+        }
+        JsonObject withheld = view.getJsonObject("withheld");
+        printLeftOut(withheld.getInteger("photos"), "photo", " from privacy zones", out);
+        printLeftOut(withheld.getInteger("from_chats"), "picture", " from chats", out);
+        printLeftOut(withheld.getInteger("videos"), "video", "", out);
+        printLeftOut(withheld.getInteger("without_file"), "photo", " without a file", out);
+    }
+
+    private static void printLeftOut(int count, String noun, String reason, Terminal out) {
+        if (count > 0) {
+            out.say("Left out: " + TextFormat.number(count, noun) + reason + ".");
+        }
+    }
+
+    private static void printDays(JsonObject view, Terminal out) {
         out.say(
                 view.getJsonArray("days").isEmpty()
                         ? "These days have nothing to show."

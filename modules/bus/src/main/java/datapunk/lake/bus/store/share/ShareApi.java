@@ -21,12 +21,16 @@ public final class ShareApi {
 
     /** A link has more photos than that. */
     public static final Fault TOO_MANY_PHOTOS = Fault.user(
-            "too-many-photos", "A link can show at most 1,000 photos. Choose some of them, or share fewer days.");
+            "too-many-photos",
+            "A link can show at most 1,000 photos. Choose some of them, or share fewer days or a smaller album.");
 
     /** No link has a token or an ID. */
     public static final Fault UNKNOWN = Fault.missing("share-unknown", "This link does not exist or has been revoked.");
 
-    /** Creates a link; faults {@code too-many-shares}, {@code too-many-photos}, {@code photo-not-shareable}. */
+    /**
+     * Creates a link; faults {@code too-many-shares}, {@code too-many-photos}, {@code photo-not-shareable},
+     * {@code album-unknown}, {@code album-empty}.
+     */
     public static final Call<CreateShare, Share> CREATE = new Call<>("store.share.create", TIMEOUT);
 
     /** Lists an account's links, newest first. */
@@ -62,11 +66,13 @@ public final class ShareApi {
     /** Asks for the links of an account. */
     public record ListShares(Owner owner) implements BusMessage {}
 
-    /** The links of an account, and how many pictures of chats each has. */
-    public record Shares(List<Share> shares, Map<UUID, Integer> chatPhotos) implements BusMessage {
+    /** The links of an account, how many pictures of chats each has, and the names of their albums that exist. */
+    public record Shares(List<Share> shares, Map<UUID, Integer> chatPhotos, Map<UUID, String> albumNames)
+            implements BusMessage {
         public Shares {
             shares = List.copyOf(shares);
             chatPhotos = Map.copyOf(chatPhotos);
+            albumNames = Map.copyOf(albumNames);
         }
     }
 

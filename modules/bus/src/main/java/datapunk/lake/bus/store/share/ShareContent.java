@@ -1,5 +1,6 @@
 package datapunk.lake.bus.store.share;
 
+import datapunk.lake.bus.store.ItemId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -24,6 +25,29 @@ public sealed interface ShareContent {
         @Override
         public String kind() {
             return first.equals(last) ? "day" : "trip";
+        }
+    }
+
+    /**
+     * Photos of an album, without their positions. A photo is shown only while it is in the album.
+     *
+     * @param id from {@code /api/photos/albums}
+     * @param photos an item of each photo that is shown; empty for all that may be shared
+     * @param only narrows the view to one photo, for a visitor who asks for its picture
+     */
+    record Album(String id, Optional<List<UUID>> photos, Optional<ItemId> only) implements ShareContent {
+        public Album {
+            photos = photos.map(List::copyOf);
+        }
+
+        /** The whole view. */
+        public Album(String id, Optional<List<UUID>> photos) {
+            this(id, photos, Optional.empty());
+        }
+
+        @Override
+        public String kind() {
+            return "album";
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public record SharedView(
         List<SharedDay> days,
         Optional<SharedPosition> position,
+        Optional<SharedAlbum> album,
         Optional<Area.Box> bounds,
         Withheld withheld,
         Choices choices)
@@ -30,7 +31,7 @@ public record SharedView(
         days = List.copyOf(days);
     }
 
-    /** All photos, in order. */
+    /** The photos of all days, in order. */
     public Stream<SharedPhoto> photos() {
         return days.stream().flatMap(day -> day.photos().stream());
     }
