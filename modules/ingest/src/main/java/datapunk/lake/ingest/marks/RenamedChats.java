@@ -32,7 +32,7 @@ final class RenamedChats {
         private final Set<RecordAnchor> messages = new HashSet<>();
         private final Set<String> checksums = new HashSet<>();
         private final Set<String> senders = new HashSet<>();
-        private final Map<Candidate, RecordAnchor> marked = new HashMap<>();
+        private final List<Map.Entry<Candidate, RecordAnchor>> marked = new ArrayList<>();
         private boolean hasIncoming;
 
         void add(RecordAnchor anchor, ItemRecord message) {
@@ -59,7 +59,7 @@ final class RenamedChats {
     void seek(Candidate mark, Feed feed) {
         boolean hasKey = false;
         for (ChatContext context : mark.contexts()) {
-            hasKey |= keys.computeIfAbsent(context, _ -> learn(context, feed)).isPresent();
+            hasKey |= keys.computeIfAbsent(context, _ -> learn(context, feed)).isPresent() || context.isEmptied();
         }
         if (mark.isConversation()) {
             conversations.add(mark);
@@ -108,7 +108,9 @@ final class RenamedChats {
                         .map(key -> ConversationNames.computeId(message, key));
                 if (id.equals(Optional.of(mark.identity().id()))) {
                     chat.findOverlap(former.parent()).add(anchor, message);
-                    chat.findOverlap(former.parent()).marked.put(mark, anchor);
+                    chat.findOverlap(former.parent()).marked.add(Map.entry(mark, anchor));
+                } else if (former.isEmptied()) {
+                    chat.findOverlap(former.parent()).marked.add(Map.entry(mark, anchor));
                 }
             }
         }
@@ -119,7 +121,7 @@ final class RenamedChats {
         for (Chat chat : chats.values()) {
             chat.overlaps().forEach((former, overlap) -> {
                 if (!former.equals(chat.id()) && isSame(chat, former, overlap)) {
-                    overlap.marked.forEach(found);
+                    overlap.marked.forEach(match -> found.accept(match.getKey(), match.getValue()));
                     conversations.stream()
                             .filter(mark -> mark.identity().id().equals(former))
                             .forEach(mark -> found.accept(mark, chat.first()));

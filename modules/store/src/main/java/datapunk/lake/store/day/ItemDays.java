@@ -1,6 +1,7 @@
 package datapunk.lake.store.day;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
@@ -138,24 +139,29 @@ public final class ItemDays implements StoredDays<ItemTable> {
         return remaining;
     }
 
-    /** The readings that have an item, in any version. @param time its stored time, or {@code Long.MIN_VALUE} */
-    public Set<UUID> findReadings(long time, UUID id) throws SQLException {
-        int day = day(time);
-        Set<UUID> readings = new HashSet<>();
-        for (DaySlice<ItemTable> slice : contents(List.of(day)).values()) {
-            var supported = new Supports(connection, shard, stream.id())
-                    .of(Map.of(day, slice.size()))
-                    .getOrDefault(day, Map.of());
+    /** Finds the readings that have some items, in any version. Their times are the stored ones, or {@code Long.MIN_VALUE}. */
+    public Map<ItemId, Set<UUID>> findReadings(Set<ItemId> items) throws SQLException {
+        Map<Integer, DaySlice<ItemTable>> days =
+                contents(items.stream().map(item -> day(item.time())).toList());
+        Map<Integer, Integer> sizes = new HashMap<>();
+        days.forEach((day, slice) -> sizes.put(day, slice.size()));
+        var supported = new Supports(connection, shard, stream.id()).of(sizes);
+        Map<ItemId, Set<UUID>> readings = new HashMap<>();
+        days.forEach((day, slice) -> {
             for (int row = slice.from(); row < slice.to(); row++) {
                 int index = row - slice.from();
-                if (slice.table().id(row).equals(id)
-                        && (day == DayTable.TIMELESS || slice.table().time(row) == time)) {
-                    supported.entrySet().stream()
+                long time = day == DayTable.TIMELESS
+                        ? Long.MIN_VALUE
+                        : slice.table().time(row);
+                var item = new ItemId(time, slice.table().id(row));
+                if (items.contains(item)) {
+                    supported.getOrDefault(day, Map.of()).entrySet().stream()
                             .filter(one -> one.getValue().bitmap().contains(index))
-                            .forEach(one -> readings.add(one.getKey()));
+                            .forEach(one -> readings.computeIfAbsent(item, _ -> new HashSet<>())
+                                    .add(one.getKey()));
                 }
             }
-        }
+        });
         return readings;
     }
 

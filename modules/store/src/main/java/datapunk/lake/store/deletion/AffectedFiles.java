@@ -62,7 +62,21 @@ public final class AffectedFiles {
         return files;
     }
 
+    /** Lists the files of some readings as if all were kept, and changes nothing. */
+    public List<AffectedFile> list(Set<UUID> readings) throws SQLException {
+        var media = RedactedMedia.read(connection, shard, List.of());
+        return find(
+                statements.query("reading_imports", shard, statements.uuids(readings)), media, OriginalsPolicy.KEEP);
+    }
+
     private List<AffectedFile> of(Statements.Query query, RedactedMedia media, OriginalsPolicy policy)
+            throws SQLException {
+        List<AffectedFile> files = find(query, media, policy);
+        DeletedFileNames.erase(connection, shard);
+        return files;
+    }
+
+    private List<AffectedFile> find(Statements.Query query, RedactedMedia media, OriginalsPolicy policy)
             throws SQLException {
         Map<UUID, Set<Integer>> imports = new LinkedHashMap<>();
         query.forEach(row -> imports.put(
@@ -70,9 +84,7 @@ public final class AffectedFiles {
         for (var affected : imports.entrySet()) {
             collect(affected.getKey(), affected.getValue(), _ -> policy, media);
         }
-        List<AffectedFile> files = drop();
-        DeletedFileNames.erase(connection, shard);
-        return files;
+        return drop();
     }
 
     /** Applies earlier deletions to an import that has just ended, with their default choice of files. */

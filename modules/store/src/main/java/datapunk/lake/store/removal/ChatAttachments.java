@@ -16,9 +16,9 @@ record ChatAttachments(Statements statements, int shard) {
     /** The entries by the IDs of their files. The entries must be marked, and their messages still stored. */
     Map<UUID, String> findOfEntries(String... entries) throws SQLException {
         Map<UUID, String> files = new HashMap<>();
-        for (String entry : entries) {
-            statements.queryList("files_of_entry", UUID.class, shard, entry).forEach(id -> files.put(id, entry));
-        }
+        statements
+                .query("files_of_entry", shard, entries)
+                .forEach(row -> files.put(row.getObject(1, UUID.class), row.getString(2)));
         return files;
     }
 

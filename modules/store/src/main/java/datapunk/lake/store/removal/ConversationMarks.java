@@ -50,9 +50,23 @@ record ConversationMarks(Statements statements, int shard) {
         }
     }
 
-    /** The conversations that an entry has marked. */
-    List<UUID> listMarked(ItemId entry) throws SQLException {
-        return statements.queryList("conversation_ids", UUID.class, shard, entry.text());
+    /** The conversations that some entries have marked. */
+    List<UUID> listMarked(String[] entries) throws SQLException {
+        return statements.queryList("conversation_ids", UUID.class, shard, entries);
+    }
+
+    /**
+     * Forgets the names of the conversations that lose their last messages with some entries, and the links to them.
+     * The entries must be marked as deleted, and their messages still stored.
+     */
+    void forgetEmptied(String[] entries) throws SQLException {
+        List<UUID> emptied = statements.queryList("conversations_emptied", UUID.class, shard, entries);
+        for (UUID conversation : emptied) {
+            statements.update("conversation_links", shard, conversation);
+        }
+        if (!emptied.isEmpty()) {
+            statements.update("conversations_unname", shard, emptied.toArray(UUID[]::new));
+        }
     }
 
     /** Passes all stored messages and calls of these conversations to the task. */

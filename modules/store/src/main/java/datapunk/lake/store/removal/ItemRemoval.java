@@ -3,6 +3,8 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.removal.MarkApi;
@@ -35,6 +37,7 @@ import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +52,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Hides, deletes or restores entries within one transaction, which keeps all imports of the account waiting. */
-final class ItemRemoval {
+public final class ItemRemoval {
     private static final Fault UNKNOWN = Fault.missing(
             "item-unknown",
             "Item not found. Use the ID of an entry, a photo, an email, a contact, a conversation or a search result.");
@@ -63,8 +66,13 @@ final class ItemRemoval {
     private final ConversationMarks conversations;
     private final ChatAttachments attachments;
     private final DocumentCopies documents;
+    private final EntryMarks marks;
 
-    ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
+    /** The imported files that contain deleted items, and what became of their attachments. */
+    private record Erased(List<AffectedFile> files, Attachments attachments) {}
+
+    /** Waits for the running imports of the account. */
+    public ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
         this.connection = connection;
         this.statements = new Statements(connection, ItemRemoval.class);
         this.shard = owner.shard();
@@ -73,19 +81,25 @@ final class ItemRemoval {
         this.conversations = new ConversationMarks(statements, shard);
         this.attachments = new ChatAttachments(statements, shard);
         this.documents = new DocumentCopies(statements, shard);
+        this.marks = new EntryMarks(connection, shard);
         Locks.deletion(connection, shard);
     }
 
     /** Hides entries, each given with the IDs of its items. */
     Outcome hide(Map<ItemId, List<ItemId>> entries) throws SQLException {
-        List<Part> parts = new ArrayList<>();
-        List<Removed> removed = mark(entries, false, parts);
-        List<Copy> copies = documents.describe(entries.keySet());
-        hide(parts);
-        for (ItemId entry : entries.keySet()) {
-            conversations.forEachPortion(conversations.listMarked(entry), this::hide);
-        }
-        return new Outcome(removed, List.of(), Attachments.NONE, copies);
+        Map<Part, ItemId> parts = marks.add(entries, false, false);
+        var outcome = new Outcome(
+                describe(entries, parts), List.of(), Attachments.NONE, documents.describe(entries.keySet()));
+        hide(List.copyOf(parts.keySet()));
+        conversations.forEachPortion(conversations.listMarked(EntryMarks.toTexts(entries.keySet())), this::hide);
+        return outcome;
+    }
+
+    /** Hides many entries, and returns how many of them the lake no longer has. */
+    public int hideBatch(Map<ItemId, List<ItemId>> entries) throws SQLException {
+        Map<Part, ItemId> parts = marks.add(entries, false, true);
+        hide(List.copyOf(parts.keySet()));
+        return countMissing(entries, parts);
     }
 
     private void hide(List<Part> parts) throws SQLException {
@@ -104,32 +118,45 @@ final class ItemRemoval {
 
     /** Deletes entries, each given with the IDs of its items. */
     Outcome delete(Map<ItemId, List<ItemId>> entries, RemovalApi.Delete asked) throws SQLException {
-        List<Part> parts = new ArrayList<>();
-        List<Removed> removed = mark(entries, true, parts);
+        Map<Part, ItemId> parts = marks.add(entries, true, false);
+        List<Removed> removed = describe(entries, parts);
         List<Copy> copies = documents.describe(entries.keySet());
-        String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
+        Erased erased = erase(entries.keySet(), parts.keySet(), asked.originals(), asked.attachments());
+        return new Outcome(removed, erased.files(), erased.attachments(), copies);
+    }
+
+    /** Deletes many entries, and returns how many of them the lake no longer has. */
+    public int deleteBatch(Map<ItemId, List<ItemId>> entries, OriginalsPolicy originals, boolean withAttachments)
+            throws SQLException {
+        Map<Part, ItemId> parts = marks.add(entries, true, true);
+        erase(entries.keySet(), parts.keySet(), originals, withAttachments);
+        return countMissing(entries, parts);
+    }
+
+    /** Removes the stored items of entries that are marked as deleted, with everything that repeats them. */
+    private Erased erase(Set<ItemId> entries, Set<Part> stored, OriginalsPolicy originals, boolean withAttachments)
+            throws SQLException {
+        List<Part> parts = new ArrayList<>(stored);
+        String[] ids = EntryMarks.toTexts(entries);
         Map<UUID, String> files = attachments.findOfEntries(ids);
         Map<UUID, Long> readings = new TreeMap<>();
         var quotations = new Quotations(connection, shard);
         Set<UUID> quoted = quotations.noteStored(ids);
+        conversations.forgetEmptied(ids);
         remove(parts.stream().filter(Part::isMessage).toList(), readings);
         quotations.clearStored(quoted, change.builder()).forEach(reading -> readings.putIfAbsent(reading, 0L));
         parts.removeIf(Part::isMessage);
-        for (ItemId entry : entries.keySet()) {
-            List<UUID> marked = conversations.listMarked(entry);
-            for (UUID conversation : marked) {
-                statements.update("conversation_forget", shard, conversation);
-                statements.update("conversation_links", shard, conversation);
-            }
-            conversations.forEachPortion(marked, some -> remove(some, readings));
-            if (asked.attachments()) {
-                statements.update("mark_attachments", shard, entry.text());
-            }
+        List<UUID> marked = conversations.listMarked(ids);
+        for (UUID conversation : marked) {
+            statements.update("conversation_forget", shard, conversation);
+            statements.update("conversation_links", shard, conversation);
         }
+        conversations.forEachPortion(marked, some -> remove(some, readings));
         parts.forEach(part -> files.remove(part.id()));
         List<Part> unused = attachments.findUnused(files.keySet());
-        Attachments counts = attachments.count(files.keySet(), unused, asked.attachments());
-        if (asked.attachments()) {
+        Attachments counts = attachments.count(files.keySet(), unused, withAttachments);
+        if (withAttachments) {
+            statements.update("mark_attachments", shard, ids);
             markFiles(unused, files);
             parts.addAll(unused);
         }
@@ -143,21 +170,18 @@ final class ItemRemoval {
         quarantine.clearExcerpts();
         quarantine.clearMessagesOfItems();
         change.builder().erase();
-        return new Outcome(
-                removed,
-                new AffectedFiles(connection, shard).ofItems(ids, all, media, asked.originals()),
-                counts,
-                copies);
+        return new Erased(new AffectedFiles(connection, shard).ofItems(ids, all, media, originals), counts);
     }
 
     /** Marks attachments as deleted parts of the entries of their messages. */
     private void markFiles(List<Part> files, Map<UUID, String> entries) throws SQLException {
+        Map<Part, ItemId> claimed = new LinkedHashMap<>();
         for (Part file : files) {
-            mark(file, Objects.requireNonNull(entries.get(file.id())), true);
+            claimed.put(
+                    file,
+                    ItemId.parse(Objects.requireNonNull(entries.get(file.id()))).orElseThrow());
         }
-        for (String entry : Set.copyOf(entries.values())) {
-            statements.update("mark_deleted", shard, entry);
-        }
+        marks.addDeleted(claimed);
     }
 
     /** See {@link RemovalApi#CHAT_FILES}. */
@@ -202,23 +226,28 @@ final class ItemRemoval {
 
     Outcome restore(List<ItemId> entries) throws SQLException {
         List<Removed> restored = new ArrayList<>();
-        List<Part> parts = new ArrayList<>();
         for (ItemId entry : entries.stream().distinct().toList()) {
             restored.add(list.find(entry).orElseThrow(NOT_REMOVED::exception));
-            parts.addAll(Part.read(statements, "hidden_parts", shard, entry.text()));
-            statements.update("forget_uploads", shard, entry.text());
-            List<UUID> marked = conversations.listMarked(entry);
-            statements.update("unmark", shard, entry.text());
-            conversations.forEachPortion(marked, this::show);
         }
-        show(parts);
-        if (parts.stream().anyMatch(part -> part.stream().kind() == ObservationKind.DOCUMENT)) {
-            statements.update("documents_due", shard);
-        }
+        statements.update("forget_uploads", shard, EntryMarks.toTexts(entries));
+        unmark(entries);
         if (restored.stream().anyMatch(Removed::deleted)) {
             new Statements(connection, TransactionChange.class).update("deletion_taken_back", shard);
         }
         return new Outcome(restored, List.of(), Attachments.NONE, List.of());
+    }
+
+    /** Removes the marks of some entries, and shows their hidden items. */
+    public void unmark(Collection<ItemId> entries) throws SQLException {
+        String[] ids = EntryMarks.toTexts(entries);
+        List<Part> parts = marks.findHidden(entries);
+        List<UUID> marked = conversations.listMarked(ids);
+        statements.update("unmark", shard, ids);
+        conversations.forEachPortion(marked, this::show);
+        show(parts);
+        if (parts.stream().anyMatch(part -> part.stream().kind() == ObservationKind.DOCUMENT)) {
+            statements.update("documents_due", shard);
+        }
     }
 
     /** See {@link ExportApi#IMPORT_MARKS}. */
@@ -283,73 +312,26 @@ final class ItemRemoval {
                 new TreeMap<>());
     }
 
-    /** Records the entries as removed, and adds their stored items to {@code parts}. Repeating it has no effect. */
-    private List<Removed> mark(Map<ItemId, List<ItemId>> entries, boolean deleted, List<Part> parts)
-            throws SQLException {
+    /** Describes the entries that were just marked, without those whose items went with another one. */
+    private List<Removed> describe(Map<ItemId, List<ItemId>> entries, Map<Part, ItemId> parts) throws SQLException {
+        if (countMissing(entries, parts) > 0) {
+            throw UNKNOWN.exception();
+        }
         List<Removed> removed = new ArrayList<>();
-        Set<UUID> markedCopies = new HashSet<>();
-        for (var entry : entries.entrySet()) {
-            if (markedCopies.contains(entry.getKey().item())) {
-                continue;
-            }
-            String id = entry.getKey().text();
-            List<Part> found = Part.read(statements, "hidden_parts", shard, id);
-            for (ItemId item : entry.getValue()) {
-                long time = item.hasTime() ? item.time() : Long.MIN_VALUE;
-                found.addAll(Part.read(statements, "parts", shard, item.item(), time));
-            }
-            for (Part part : Set.copyOf(found)) {
-                found.addAll(Part.read(
-                        statements, "replaced_parts", shard, part.stream().id(), part.id(), part.time()));
-            }
-            for (Part part : Set.copyOf(found)) {
-                if (part.stream().kind() == ObservationKind.MESSAGE) {
-                    found.addAll(Part.read(statements, "email_parts", shard, part.time(), part.id(), deleted));
-                }
-            }
-            List<Part> copies = documents.find(found);
-            found.addAll(copies);
-            for (Part part : found) {
-                mark(part, id, deleted);
-            }
-            if (!copies.isEmpty()) {
-                documents.extendMarks(id);
-                copies.forEach(copy -> markedCopies.add(copy.id()));
-            }
-            Optional<Part> last = entry.getKey().hasTime()
-                    ? Optional.empty()
-                    : conversations.findLast(entry.getKey().item());
-            if (last.isPresent()) {
-                conversations.mark(entry.getKey(), last.get(), findReadings(last.get()));
-            }
-            if (deleted) {
-                statements.update("mark_deleted", shard, id);
-            }
-            removed.add(list.find(entry.getKey()).orElseThrow(UNKNOWN::exception));
-            parts.addAll(found);
+        for (ItemId entry : entries.keySet()) {
+            list.find(entry).ifPresent(removed::add);
         }
         return removed;
     }
 
-    private void mark(Part part, String entry, boolean deleted) throws SQLException {
-        statements.update(
-                "mark",
-                part.id(),
-                part.time(),
-                entry,
-                deleted,
-                findReadings(part),
-                shard,
-                part.stream().id());
-    }
-
-    /** The readings whose options may have decided the ID or time of an item. Those of a file never do. */
-    private UUID[] findReadings(Part part) throws SQLException {
-        return part.stream().kind() == ObservationKind.MEDIA || part.stream().kind() == ObservationKind.DOCUMENT
-                ? new UUID[0]
-                : new ItemDays(connection, shard, part.stream(), change.builder())
-                        .findReadings(part.time(), part.id())
-                        .toArray(UUID[]::new);
+    /** Counts the entries that have neither a mark nor an item that went with another entry. */
+    private int countMissing(Map<ItemId, List<ItemId>> entries, Map<Part, ItemId> parts) throws SQLException {
+        Set<String> marked = Set.copyOf(
+                statements.queryList("marked_entries", String.class, shard, EntryMarks.toTexts(entries.keySet())));
+        Set<UUID> found = parts.keySet().stream().map(Part::id).collect(Collectors.toSet());
+        return (int) entries.keySet().stream()
+                .filter(entry -> !marked.contains(entry.text()) && !found.contains(entry.item()))
+                .count();
     }
 
     /** Locks the streams of these items, and logs their days as changed. */
@@ -366,7 +348,6 @@ final class ItemRemoval {
 
     /** Removes items from their days, and adds to the number that each reading has lost. */
     private void remove(List<Part> parts, Map<UUID, Long> readings) throws SQLException {
-
         for (var changed : changedDays(parts).entrySet()) {
             Stream stream = changed.getKey();
             Set<ItemId> gone = parts.stream()

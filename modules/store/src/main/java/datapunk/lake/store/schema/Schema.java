@@ -117,7 +117,8 @@ public final class Schema {
             "V102_web_purchases",
             "V103_booking_versions",
             "V104_second_factor",
-            "V105_album_links");
+            "V105_album_links",
+            "V106_selections");
 
     private Schema() {}
 

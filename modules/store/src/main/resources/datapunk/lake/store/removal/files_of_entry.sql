@@ -1,8 +1,9 @@
--- The IDs of the chat files of an entry's messages and conversations. It needs the messages, so it precedes their deletion.
+-- The IDs of the chat files of the messages and conversations of some entries, each with its entry.
+-- It needs the messages, so it precedes their deletion.
 with marks as (
-    select * from removed_item where shard_key = ? and entry = ? and kind in ('chat', 'call')
+    select * from removed_item where shard_key = ? and entry = any (?) and kind in ('chat', 'call')
 )
-select f.id
+select f.id, r.entry
 from marks r
 cross join lateral (
     select parent, attributes from stored_item i
@@ -15,4 +16,4 @@ cross join lateral (
     offset 0) m
 cross join lateral attached_files(r.shard_key, m.parent, m.attributes) f
 union
-select c.id from marks r join chat_file_source c on r.conversation and c.shard_key = r.shard_key and r.id = any (c.conversations)
+select c.id, r.entry from marks r join chat_file_source c on r.conversation and c.shard_key = r.shard_key and r.id = any (c.conversations)

@@ -1,7 +1,14 @@
--- The hidden items of an entry.
+-- The hidden items of some entries, as in parts.sql.
 select s.id, s.kind, s.feed, mail_millis(i.t), i.id, mail_millis(coalesce(i.t_start, i.t)),
-       mail_millis(coalesce(i.t_end, i.t_start, i.t))
-from removed_item r
+       mail_millis(coalesce(i.t_end, i.t_start, i.t)), a.n
+from unnest(?::text[]) with ordinality a(entry, n)
+cross join lateral (select * from removed_item where shard_key = ? and entry = a.entry and not conversation offset 0) r
 join stream s on s.shard_key = r.shard_key and s.id = r.stream
-join hidden_item i on i.shard_key = r.shard_key and i.stream = r.stream and i.id = r.id and (r.any_time or i.t = r.t)
-where r.shard_key = ? and r.entry = ? and not r.conversation and i.payload <> all (r.spared)
+cross join lateral (
+    select t, id, t_start, t_end, payload from hidden_item
+    where not r.any_time and shard_key = r.shard_key and stream = r.stream and t = r.t and id = r.id
+    union all
+    select t, id, t_start, t_end, payload from hidden_item
+    where r.any_time and shard_key = r.shard_key and stream = r.stream and id = r.id
+) i
+where i.payload <> all (r.spared)

@@ -4,7 +4,9 @@ insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, delet
                           family, checksums)
 select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted,
        coalesce(g.options, ''), coalesce(g.formats, '{}'), g.content,
-       (select chat_context(i.shard_key, i.parent, i.t) from stored_item i
+       (select case when a.shares_context then jsonb_build_object('parent', i.parent, 'title', coalesce(i.title, ''), 'samples', '[]'::jsonb)
+                    else chat_context(i.shard_key, i.parent, i.t) end
+        from stored_item i
         where s.feed in ('whatsapp', 'telegram') and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
         limit 1),
        (select item_version(e.feed, coalesce(i.t_start, i.t), i.parent, i.attributes)
@@ -14,7 +16,8 @@ select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.ent
         order by i.replaced_by is not null
         limit 1),
        h.family, coalesce(h.checksums, '{}')
-from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[])) a(id, t, entry, deleted, readings)
+from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[], ?::boolean))
+    a(id, t, entry, deleted, readings, shares_context)
 join stream s on s.shard_key = ? and s.id = ?
 left join lateral (
     select mark_options(options) as options, array_agg(distinct format) as formats, (array_agg(content))[1] as content

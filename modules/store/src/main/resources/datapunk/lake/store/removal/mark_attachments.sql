@@ -1,1 +1,1 @@
-update removed_item set attachments = true where shard_key = ? and entry = ? and kind in ('chat', 'call')
+update removed_item set attachments = true where shard_key = ? and entry = any (?) and kind in ('chat', 'call')

@@ -1,8 +1,8 @@
--- Also marks the hidden items of an entry that are not in the lake now, because their import was undone.
+-- Also marks the hidden items of some entries that are not in the lake now, because their import was undone.
 -- The corrections of a photo are deleted with it, and so are the links that name a contact card by its public ID.
 -- A correction of albums or favourites loses that photo, and keeps its others.
 with marked as (
-    update removed_item set deleted = true where shard_key = ? and entry = ? returning shard_key, id, t, any_time, kind
+    update removed_item set deleted = true where shard_key = ? and entry = any (?) returning shard_key, id, t, any_time, kind
 ), unlinked as (
     delete from correction c
     using marked m

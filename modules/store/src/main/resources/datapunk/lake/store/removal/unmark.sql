@@ -1,1 +1,1 @@
-delete from removed_item where shard_key = ? and entry = ?
+delete from removed_item where shard_key = ? and entry = any (?)

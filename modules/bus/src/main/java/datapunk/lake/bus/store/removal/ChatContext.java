@@ -9,8 +9,9 @@ import java.util.UUID;
  * What identifies a conversation in an export that gives it another name.
  *
  * @param title its name; empty if the whole conversation was removed
+ * @param isEmptied whether all its messages were deleted one by one, so that their times alone identify them
  */
-public record ChatContext(UUID parent, String title, List<Sample> samples) {
+public record ChatContext(UUID parent, String title, List<Sample> samples, boolean isEmptied) {
     /** The time of a text message, and the first four hexadecimal digits of the SHA-256 of its text. */
     public record Sample(long time, String checksum) {}
 
@@ -24,7 +25,8 @@ public record ChatContext(UUID parent, String title, List<Sample> samples) {
         return new ChatContext(
                 UUID.fromString(parent),
                 title,
-                samples.stream().map(ChatContext::parseSample).toList());
+                samples.stream().map(ChatContext::parseSample).toList(),
+                Boolean.TRUE.equals(json.getValue("emptied")));
     }
 
     private static Sample parseSample(Object value) {

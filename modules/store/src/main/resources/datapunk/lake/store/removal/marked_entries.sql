@@ -1,0 +1,1 @@
+select distinct entry from removed_item where shard_key = ? and entry = any (?)
