@@ -8,6 +8,7 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.search.ImmichSearchApi;
+import datapunk.lake.bus.search.MatchApi;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.search.QuotesApi;
 import datapunk.lake.bus.search.QuotesApi.Quotes;
@@ -28,6 +29,7 @@ import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Requests;
 import datapunk.lake.search.query.Search;
 import datapunk.lake.search.quote.QuoteFinder;
+import datapunk.lake.search.selection.ItemSelector;
 import datapunk.lake.search.vector.Embedder;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -40,7 +42,7 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Answers {@link SearchApi}, {@link QuotesApi} and {@link PeopleApi} on a few threads, and reports its health. */
+/** Answers {@link SearchApi}, {@link QuotesApi}, {@link MatchApi} and {@link PeopleApi} on a few threads, and reports its health. */
 final class SearchVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(SearchVerticle.class.getName());
     private static final int THREADS = 4;
@@ -82,6 +84,7 @@ final class SearchVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(SearchApi.SEARCH, this::search);
         bus.answer(QuotesApi.FIND, this::findQuotes);
+        bus.answer(MatchApi.FIND, this::findItems);
         bus.answer(ImmichSearchApi.SEARCH, new ImmichSearch(bus, accounts, threads)::search);
         bus.answer(
                 SearchApi.READ,
@@ -147,6 +150,26 @@ final class SearchVerticle extends VerticleBase {
                         .use(
                                 request.owner(),
                                 (vectors, embedder) -> search.run(vectors, embedder, account.photos(), scope));
+            }
+        });
+    }
+
+    private Future<MatchApi.FoundItems> findItems(MatchApi.FindItems request) {
+        request.search().ifPresent(Requests::check);
+        return submit(waiting, request.owner(), account -> {
+            try (IndexSnapshot snapshot = account.index().forSearch()) {
+                var selector = new ItemSelector(snapshot, request);
+                if (request.search().isPresent()) {
+                    var search = new Search(request.search().get(), snapshot, account.rosters());
+                    selector.addResults(accounts.getModel()
+                            .use(
+                                    request.owner(),
+                                    (vectors, embedder) -> search.listMatches(vectors, embedder, account.photos())));
+                }
+                if (request.person().isPresent()) {
+                    selector.addPerson(account.rosters(), request.person().get());
+                }
+                return selector.finish();
             }
         });
     }

@@ -28,6 +28,7 @@ import datapunk.lake.store.place.PlaceNameVerticle;
 import datapunk.lake.store.purge.PurgeVerticle;
 import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.selection.SelectionVerticle;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.throttle.SqlThreads;
 import datapunk.lake.store.transfer.TransferVerticle;
@@ -127,6 +128,7 @@ public final class StoreModule implements LakeModule {
                         vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new RemovalVerticle(bus, queryPool, writing)))
+                .compose(id -> deploy(new SelectionVerticle(bus, queryPool, writing)))
                 .compose(id -> deploy(new DocumentTextVerticle(bus, writing)))
                 .compose(id -> deploy(new PlaceNameVerticle(bus, queryPool, writing)))
                 .compose(id -> vertx.deployVerticle(

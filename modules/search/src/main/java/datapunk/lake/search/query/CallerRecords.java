@@ -3,6 +3,7 @@ package datapunk.lake.search.query;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.BrowseApi.TopicRecord;
 import datapunk.lake.bus.search.SearchHit.Match;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Columns;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.util.FixedBitSet;
 
 /** Applies the rights of a search to the records that are counted or listed outside a search. */
 public final class CallerRecords implements VisibleRecords {
@@ -42,6 +44,16 @@ public final class CallerRecords implements VisibleRecords {
     /** Visits the matching documents. */
     public void forEachNumbered(Query query, NumberedVisitor visitor) throws IOException {
         visible.forEach(query, (doc, columns, _) -> visitor.visit(doc, columns));
+    }
+
+    /** Finds the matching documents. */
+    public FixedBitSet findMatches(Query query) throws IOException {
+        return visible.bits(query);
+    }
+
+    /** Finds the documents of some results; fault {@code record-unknown}. */
+    public FixedBitSet findResults(List<ItemId> ids) throws IOException {
+        return ResultId.findAll(visible, ids);
     }
 
     /** Whether any document matches. */

@@ -186,6 +186,39 @@ public final class Search {
                 !isCurrent);
     }
 
+    /**
+     * The documents of all results. Each set contains the one before it.
+     *
+     * @param exact those that have every word as it was typed, or another form of it
+     * @param byWords also those with only some of the words, with a longer word or with a corrected spelling
+     * @param all also those that are similar in meaning, or show what was asked for
+     */
+    public record Matches(FixedBitSet exact, FixedBitSet byWords, FixedBitSet all) {}
+
+    /** Finds all results, without ranking them. */
+    public Matches listMatches(AccountVectors vectors, Embedder embedder, AccountPhotos photos) throws IOException {
+        ContentMatches content = matchContent(photos);
+        Plan plan = new SearchPlanner(request, parsed, words, matcher, original, content).plan(vectors, embedder);
+        FixedBitSet byWords = matcher.bits(plan.query());
+        // After a space, the last word is no prefix.
+        var finished = new ParsedQuery(
+                parsed.query() + " ",
+                parsed.parts(),
+                parsed.filters(),
+                parsed.unknownOperators(),
+                parsed.preferences());
+        FixedBitSet exact = matcher.bits(buildWords(finished, false).matchEachWord());
+        exact.and(byWords);
+        if (plan.mode() != Mode.MEANING) {
+            findTitled().forEach(titled -> exact.set(titled.doc()));
+            byWords.or(exact);
+        }
+        FixedBitSet all = byWords.clone();
+        plan.fusion().scores().keySet().forEach(all::set);
+        content.photos().forEach(photo -> all.set(photo.doc()));
+        return new Matches(exact, byWords, all);
+    }
+
     /** Lists the documents that a search for photos finds, without ranking them. Empty unless all photos were searched by content. */
     public Optional<FixedBitSet> listPhotoMatches(AccountPhotos photos) throws IOException {
         ContentMatches content = matchContent(photos);

@@ -88,7 +88,8 @@ public final class AmbiguousCopies {
         return all;
     }
 
-    private static Map<ItemId, ItemId> find(LakeSnapshot snapshot, Period period, ZoneId viewer) {
+    /** Returns each copy in a period with the record that it repeats. */
+    static Map<ItemId, ItemId> find(LakeSnapshot snapshot, Period period, ZoneId viewer) {
         NavigableMap<Long, Map<ItemId, List<Long>>> byTime = new TreeMap<>();
         for (Row row : snapshot.rows(
                 "entry_ambiguous",

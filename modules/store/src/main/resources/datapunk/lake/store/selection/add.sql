@@ -1,0 +1,1 @@
+insert into selection (shard_key, id, zone, preview, total) values (?, ?, ?, ?::jsonb, ?)

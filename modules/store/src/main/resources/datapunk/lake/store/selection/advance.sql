@@ -1,0 +1,1 @@
+update selection set done = ?, missing = missing + ?, hidden = hidden + ?, updated = now() where shard_key = ? and id = ?

@@ -1,0 +1,1 @@
+update selection set status = ?, error = ?, updated = now() where shard_key = ? and id = ? and run = ? and status = 'running'

@@ -1,0 +1,1 @@
+update selection_item set is_hidden = ? where shard_key = ? and selection = ? and position = any (?)

@@ -1,0 +1,1 @@
+select from selection where shard_key = ? and id = ? for update
