@@ -75,7 +75,7 @@
 <div class="photos" data-idle={view === 'albums' ? !!albums.value : !!view || !!gallery || !!problem}>
   <div class="head">
     <div class="title">
-      <h1 class:visually-hidden={selection.isActive}>{#if album}<bdi>{album.title}</bdi>{:else}{w.pages.photos}{/if}</h1>
+      <h1 class:visually-hidden={selection.isActive} title={album?.title}>{#if album}<bdi>{album.title}</bdi>{:else}{w.pages.photos}{/if}</h1>
       {#if selection.isActive}
         <SelectionBar {selection} />
       {:else if view === 'albums'}
@@ -124,19 +124,16 @@
 
   .title {
     display: flex;
+    flex-wrap: wrap;
     align-items: baseline;
-    gap: var(--s12);
+    gap: 0 var(--s12);
     min-height: 44px;
   }
 
   h1 {
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-
-  .title > p,
-  .select {
-    flex: none;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
   .select {

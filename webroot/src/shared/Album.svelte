@@ -26,7 +26,7 @@
   <h1><bdi>{titleOf(view)}</bdi></h1>
   {@render notice?.()}
   <p class="dim" data-testid="shared-facts">{photos.length ? facts.join(' · ') : s.emptyAlbum}</p>
-  {#if photos.length}<PhotoGrid {photos} {source} onopen={open} look="page" />{/if}
+  {#if photos.length}<PhotoGrid {photos} {source} onopen={open} look="large" />{/if}
   <p class="dim small">{s.expires(dateTime(view.expires))}</p>
 </div>
 {#if openPhoto}<PhotoViewer {photos} photo={openPhoto} {source} onshow={open} />{/if}

@@ -4,14 +4,14 @@
   import { photoLabel, type PhotoSource } from './photos'
   import type { Picture } from './view'
 
-  /** A strip shows one row of photos, spread over the day. A page is filled with larger ones. */
-  let { photos, source, onopen, look = 'list' }: { photos: Picture[]; source: PhotoSource; onopen: (photo: Picture) => void; look?: 'list' | 'strip' | 'page' } = $props()
+  /** A strip shows one row of photos, spread over the day. Large ones fill a page. */
+  let { photos, source, onopen, look = 'small' }: { photos: Picture[]; source: PhotoSource; onopen: (photo: Picture) => void; look?: 'small' | 'strip' | 'large' } = $props()
   const COLUMNS = 4
   const more = $derived(look === 'strip' ? Math.max(0, photos.length - COLUMNS) : 0)
   const shown = $derived(more ? photos.filter((_, i) => (i * COLUMNS) % photos.length < COLUMNS) : photos)
 </script>
 
-<ul class={look} aria-label={w.shared.photos}>
+<ul class:strip={look === 'strip'} class:large={look === 'large'} aria-label={w.shared.photos}>
   {#each shown as photo (photo.id)}
     <li><button aria-label={photoLabel(photo)} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button>{#if more && photo === shown.at(-1)}<b class="small num" aria-hidden="true">+{more}</b>{/if}</li>
   {/each}
@@ -36,7 +36,7 @@
     cursor: zoom-in;
   }
 
-  .page {
+  .large {
     grid-template-columns: repeat(auto-fill, minmax(min(180px, 27vw), 1fr));
   }
 

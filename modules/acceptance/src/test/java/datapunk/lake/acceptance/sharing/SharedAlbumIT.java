@@ -155,6 +155,10 @@ class SharedAlbumIT extends BrowserTestCase {
                 JsonObject.of("id", ids.get("undated"), "day", null, "width", 400, "height", 300),
                 photos.getJsonObject(3));
         assertEquals("none", json(200, link.get("/api/shared/map")).getString("kind"));
+        for (String path : List.of("photos/%s", "media/%s/thumbnail", "media/%s/original")) {
+            assertEquals(
+                    401, link.get("/api/" + path.formatted(ids.get("cafe"))).statusCode(), path);
+        }
         assertEquals(0, link.listed().getInteger("chat_photos"));
 
         assertTrue(
