@@ -72,6 +72,7 @@ want_quick_programs() { # besides the servers
   want_headless_browser
   want_decoders
   ! have tesseract || tesseract --list-langs 2>/dev/null | grep -qx deu || want tesseract-ocr-deu
+  have oathtool || want oathtool
   have exiftool || want libimage-exiftool-perl
   [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd
 }

@@ -3,9 +3,11 @@ package datapunk.lake.connections;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.bus.connections.LlmApi;
+import datapunk.lake.bus.connections.SecondFactorApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.connections.llm.LlmRequests;
+import datapunk.lake.connections.secondfactor.SecondFactors;
 import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.pg.Database;
 import io.vertx.core.Future;
@@ -14,13 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.function.Supplier;
 
-/** Answers the calls of {@link ConnectionsApi} and {@link LlmApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
+/** Answers the calls of {@link ConnectionsApi}, {@link LlmApi} and {@link SecondFactorApi}. It blocks on virtual threads, whose socket reads can be interrupted. */
 final class ConnectionsVerticle extends VerticleBase {
     private static final long REQUEST_MILLIS = 45_000;
     private final Bus bus;
     private final Database database;
     private final ConnectionRequests requests;
     private final LlmRequests llm;
+    private final SecondFactors factors;
     private final SyncScheduler scheduler;
     private final Phaser finishedImports = new Phaser(1);
 
@@ -31,6 +34,7 @@ final class ConnectionsVerticle extends VerticleBase {
         var sources = new RemoteSources();
         requests = new ConnectionRequests(table, sources);
         llm = new LlmRequests(table.pool(), table.cipher());
+        factors = new SecondFactors(table.pool(), table.cipher());
         scheduler = new SyncScheduler(
                 table,
                 connection -> new SyncRun(
@@ -53,6 +57,16 @@ final class ConnectionsVerticle extends VerticleBase {
         bus.answer(LlmApi.ALLOW, asked -> runBlocking(() -> llm.allow(asked)));
         bus.answer(LlmApi.DENY, asked -> runBlocking(() -> llm.deny(asked.owner())));
         bus.answer(LlmApi.AUTHORISE, asked -> runBlocking(() -> llm.authorise(asked.owner())));
+        bus.answer(SecondFactorApi.STATUS, asked -> runBlocking(() -> factors.readStatus(asked.owner())));
+        bus.answer(SecondFactorApi.BEGIN, asked -> runBlocking(() -> factors.begin(asked.owner())));
+        bus.answer(
+                SecondFactorApi.ENABLE,
+                asked -> runBlocking(() -> factors.enable(asked))
+                        .onSuccess(_ -> bus.publish(AccountApi.CHANGED, asked.account())));
+        bus.answer(SecondFactorApi.CHECK, asked -> runBlocking(() -> factors.check(asked)));
+        bus.answer(SecondFactorApi.FIND_INVITED, asked -> runBlocking(() -> factors.findInvited(asked.codeHash())));
+        bus.answer(SecondFactorApi.RESET, asked -> runBlocking(() -> factors.reset(asked.owner())));
+        bus.answer(SecondFactorApi.REQUIRE, asked -> runBlocking(() -> factors.require(asked.required())));
         bus.subscribe(AccountApi.UNFENCED, _ -> scheduler.wake());
         bus.subscribe(IngestApi.FINISHED, _ -> finishedImports.arrive());
         scheduler.start();

@@ -6,6 +6,7 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.ServedAnswer;
+import datapunk.lake.bus.connections.SecondFactorApi;
 import datapunk.lake.bus.ingest.FolderApi;
 import datapunk.lake.bus.ingest.FolderApi.WatchedFolder;
 import datapunk.lake.bus.ingest.IngestApi;
@@ -202,6 +203,9 @@ public final class WebRig implements AutoCloseable {
     }
 
     private void answerSessions() {
+        bus.answer(
+                SecondFactorApi.FIND_INVITED,
+                _ -> Future.succeededFuture(new SecondFactorApi.Invited(Optional.empty())));
         bus.answer(SessionApi.OPEN, open -> {
             if (!open.keyHash().equals(TOKEN_HASH) && !codes.remove(open.keyHash())) {
                 return Future.failedFuture(

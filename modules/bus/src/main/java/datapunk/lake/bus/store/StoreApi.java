@@ -243,8 +243,18 @@ public final class StoreApi {
      */
     public record Reject(String path, String reason, String field, long position, String fragment) {}
 
-    /** Asks for an account. @param tokenHash SHA-256 of the access token or session secret, hex */
-    public record FindAccount(String tokenHash) implements BusMessage {}
+    /**
+     * Asks for an account.
+     *
+     * @param tokenHash SHA-256 of the access token or session secret, hex
+     * @param forSetUp whether to accept the session of a member who has yet to set up a required second factor
+     */
+    public record FindAccount(String tokenHash, boolean forSetUp) implements BusMessage {
+        /** Asks for an account with full access. */
+        public FindAccount(String tokenHash) {
+            this(tokenHash, false);
+        }
+    }
 
     /** Asks for a new account. @param tokenHash SHA-256 of its token, hex */
     public record CreateAccount(String name, String tokenHash) implements BusMessage {}

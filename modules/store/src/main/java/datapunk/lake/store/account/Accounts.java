@@ -53,6 +53,7 @@ public final class Accounts {
                         ? Future.failedFuture(TOKEN_UNKNOWN.exception())
                         : Future.succeededFuture(rows.iterator().next()))
                 .map(Accounts::requireEnabled)
+                .map(row -> question.forSetUp() ? row : requireSecondFactor(row))
                 .onSuccess(row -> noteUse(row, question.tokenHash()))
                 .map(Accounts::account);
     }
@@ -61,6 +62,13 @@ public final class Accounts {
     public static Row requireEnabled(Row row) {
         if (row.getBoolean("disabled")) {
             throw AccountApi.DISABLED.exception();
+        }
+        return row;
+    }
+
+    private static Row requireSecondFactor(Row row) {
+        if (row.getBoolean("lacks_second_factor")) {
+            throw AccountApi.SECOND_FACTOR_REQUIRED.exception();
         }
         return row;
     }

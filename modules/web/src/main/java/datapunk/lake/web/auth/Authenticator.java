@@ -64,6 +64,16 @@ public final class Authenticator {
         return account(hash).map(account -> new Caller(account, false, Optional.of(hash)));
     }
 
+    /** Like {@link #authenticate}, but accepts a member who has yet to set up a required second factor. */
+    Future<Caller> authenticateForSetUp(String secret) {
+        String hash = Token.of(secret).hex();
+        return authenticate(secret)
+                .recover(error -> isFault(error, AccountApi.SECOND_FACTOR_REQUIRED)
+                        ? bus.ask(StoreApi.FIND_ACCOUNT, new FindAccount(hash, true))
+                                .map(account -> new Caller(account, false, Optional.of(hash)))
+                        : Future.failedFuture(error));
+    }
+
     /**
      * The caller with the local key who acts for the account in this value of {@link #ACCOUNT_HEADER}; faults
      * {@code local-key-needed}, {@code account-unknown} and {@code account-disabled}.
@@ -167,10 +177,15 @@ public final class Authenticator {
     /** Whether an error means that nobody has this token or session, or that none was sent. */
     public static boolean isUnknown(Throwable error) {
         return isRefused(error)
-                && !(error instanceof FaultException f && f.fault().equals(AccountApi.DISABLED));
+                && !isFault(error, AccountApi.DISABLED)
+                && !isFault(error, AccountApi.SECOND_FACTOR_REQUIRED);
     }
 
-    /** Whether an error means that the token or session is unknown, or that its account is disabled. */
+    private static boolean isFault(Throwable error, Fault fault) {
+        return error instanceof FaultException known && known.fault().equals(fault);
+    }
+
+    /** Whether an error means that the token or session is unknown, or that its account may not use it. */
     public static boolean isRefused(Throwable error) {
         return error instanceof FaultException f && Problem.of(f.fault()).status() == 401;
     }

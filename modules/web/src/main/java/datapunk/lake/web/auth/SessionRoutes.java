@@ -2,6 +2,9 @@ package datapunk.lake.web.auth;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.connections.SecondFactorApi;
+import datapunk.lake.bus.connections.SecondFactorApi.CheckCode;
+import datapunk.lake.bus.connections.SecondFactorApi.Purpose;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.SessionApi.CreateCode;
@@ -17,6 +20,7 @@ import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -49,6 +53,7 @@ public final class SessionRoutes {
         router.post("/api/session")
                 .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(before)
+                .handler(this::checkSecondFactor)
                 .handler(this::signIn);
     }
 
@@ -79,6 +84,25 @@ public final class SessionRoutes {
                             return session.put("checklistDismissed", found.checklistDismissed());
                         })
                         .otherwise(session));
+    }
+
+    /** An invitation also replaces a forgotten password, so it must not replace the second factor as well. */
+    private void checkSecondFactor(RoutingContext ctx) {
+        String token = token(ctx);
+        if (token.length() != CODE_LENGTH) {
+            ctx.next();
+            return;
+        }
+        String code =
+                BodyFields.read(ctx).find(SecondFactorCheck.CODE, String.class).orElse("");
+        bus.ask(
+                        SecondFactorApi.FIND_INVITED,
+                        new SecondFactorApi.FindInvited(Token.of(token).hex()))
+                .compose(invited -> invited.member()
+                        .map(member ->
+                                SecondFactorCheck.require(bus, ctx, new CheckCode(member, code, Purpose.SIGN_IN)))
+                        .orElseGet(Future::succeededFuture))
+                .onComplete(_ -> ctx.next(), ctx::fail);
     }
 
     private void signIn(RoutingContext ctx) {

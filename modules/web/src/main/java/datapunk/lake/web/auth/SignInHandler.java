@@ -24,6 +24,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
     private static final String OLD_COOKIE = "lake_session";
 
     private static final String KEYS_ADMITTED = SignInHandler.class.getName();
+    private static final String SET_UP_ADMITTED = KEYS_ADMITTED + ".setUp";
     private static final Fault KEY_FORBIDDEN = Fault.user(
             "api-key-forbidden",
             "A read-only API key works only on /mcp and for searching. Use the access token for this route.");
@@ -69,6 +70,11 @@ public final class SignInHandler implements Handler<RoutingContext> {
         ctx.put(KEYS_ADMITTED, true).next();
     }
 
+    /** Lets a member who has yet to set up a required second factor pass the sign-in that follows. */
+    public static void admitForSetUp(RoutingContext ctx) {
+        ctx.put(SET_UP_ADMITTED, true).next();
+    }
+
     /** The caller of a request; fails if it is not authenticated. */
     public Future<Caller> caller(RoutingContext ctx) {
         Optional<String> token = shownToken(ctx);
@@ -84,7 +90,10 @@ public final class SignInHandler implements Handler<RoutingContext> {
         if (String.valueOf(ctx.request().getHeader(HttpHeaders.AUTHORIZATION)).contains(Authenticator.KEY_PREFIX)) {
             return Future.failedFuture(KEY_WITHOUT_SCHEME.exception());
         }
-        return token.map(secret -> authenticator.authenticate(secret).recover(this::orAnyone))
+        return token.map(secret -> ctx.get(SET_UP_ADMITTED, false)
+                        ? authenticator.authenticateForSetUp(secret)
+                        : authenticator.authenticate(secret))
+                .map(found -> found.recover(this::orAnyone))
                 .orElseGet(() -> orAnyone(Fault.user(
                                 "token-missing",
                                 "Authentication required. Send the access token as \"Authorization: Bearer TOKEN\".")

@@ -6,19 +6,20 @@ import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
 /** Reads the fields of requests with passwords. No message repeats a value. */
-final class PasswordBody {
+public final class PasswordBody {
     /** Enough for two of the longest passwords, with every character escaped. */
     private static final int LIMIT = 8192;
 
     private PasswordBody() {}
 
     /** Fails with {@code body-malformed} if the body has any other than these fields. */
-    static BodyFields read(RoutingContext ctx, String... fields) {
+    public static BodyFields read(RoutingContext ctx, String... fields) {
         String usage = "Send a JSON object with these fields, as text: " + String.join(", ", fields) + ".";
         return BodyFields.readOptional(ctx).explain(usage).allow(fields);
     }
 
-    static Handler<RoutingContext> receiver() {
+    /** Returns the handler that receives such a body. */
+    public static Handler<RoutingContext> receiver() {
         return JsonBody.receiver(LIMIT);
     }
 }

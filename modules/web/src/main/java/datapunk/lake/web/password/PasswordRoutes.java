@@ -1,17 +1,13 @@
 package datapunk.lake.web.password;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.account.PasswordApi;
-import datapunk.lake.bus.store.account.PasswordApi.Status;
 import datapunk.lake.bus.store.audit.AuditAction;
-import datapunk.lake.bus.store.audit.SignInMethod;
-import datapunk.lake.edge.PasswordLimits.Outcome;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Caller;
-import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.OpenAccess;
-import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
@@ -28,20 +24,20 @@ public final class PasswordRoutes {
     private static final Fault UNCONFIRMED = Fault.user(
             "sign-in-stale",
             "To confirm that it is you, send your current password or your access token in \"current\".");
-    private static final Fault WRONG =
-            Fault.user("password-wrong", "The current password or access token is wrong. Nothing was changed.");
     private static final Fault OPEN = Fault.user(
             "lake-open",
             "An open lake (lake.open, --open or the demo) has no sign-in, so it cannot have passwords. Restart it without that setting.");
 
     private final Bus bus;
     private final PasswordHasher hasher;
+    private final PasswordConfirmation confirmation;
     private final OpenAccess access;
 
     /** Routes that ask over this bus. */
     public PasswordRoutes(Bus bus, PasswordHasher hasher, OpenAccess access) {
         this.bus = bus;
         this.hasher = hasher;
+        this.confirmation = new PasswordConfirmation(bus, hasher);
         this.access = access;
     }
 
@@ -68,19 +64,17 @@ public final class PasswordRoutes {
             throw OPEN.exception();
         }
         Caller caller = Caller.of(ctx);
-        Future<Boolean> confirmed = body.find(CURRENT, String.class)
-                .map(current -> hasher.attempt(
-                                Client.of(ctx).address(),
-                                caller.account().name(),
-                                () -> matches(caller, current),
-                                right -> right ? Outcome.RIGHT : Outcome.WRONG)
-                        .onSuccess(right -> recordIfWrong(ctx, right)))
-                .orElseGet(() -> read(caller, "").map(Status::confirmed));
-        Fault refusal = body.find(CURRENT, String.class).isPresent() ? WRONG : UNCONFIRMED;
+        Future<Done> confirmed = body.find(CURRENT, String.class)
+                .map(current -> confirmation.require(ctx, current))
+                .orElseGet(() -> confirmation
+                        .readStatus(caller)
+                        .compose(status -> status.confirmed()
+                                ? Future.succeededFuture(Done.DONE)
+                                : Future.failedFuture(UNCONFIRMED.exception())));
         Responses.reply(
                 ctx,
                 confirmed
-                        .compose(allowed -> allowed ? newHash.get() : Future.failedFuture(refusal.exception()))
+                        .compose(_ -> newHash.get())
                         .compose(hash -> store(ctx, hash))
                         .compose(_ -> describe(caller)));
     }
@@ -104,31 +98,9 @@ public final class PasswordRoutes {
         Audit.record(bus, ctx, Caller.of(ctx).owner(), action, "");
     }
 
-    private void recordIfWrong(RoutingContext ctx, boolean right) {
-        if (!right) {
-            Audit.recordFailure(bus, ctx, Optional.of(Caller.of(ctx).owner()), SignInMethod.PASSWORD);
-        }
-    }
-
-    /** Whether a text is the account's access token or its password. It is checked even if it was not needed. */
-    private Future<Boolean> matches(Caller caller, String current) {
-        String asToken = Token.of(current.strip()).hex();
-        return read(caller, asToken)
-                .compose(status -> status.password()
-                        .filter(_ -> !status.tokenMatches())
-                        .map(stored -> hasher.hash(current, stored.settings())
-                                .map(hash -> stored.matches(Token.of(hash).hex())))
-                        .orElseGet(() -> Future.succeededFuture(status.tokenMatches())));
-    }
-
-    private Future<Status> read(Caller caller, String tokenHash) {
-        return bus.ask(
-                PasswordApi.READ,
-                new PasswordApi.ReadStatus(caller.owner(), caller.secretHash().orElse(""), tokenHash));
-    }
-
     private Future<JsonObject> describe(Caller caller) {
-        return read(caller, "")
+        return confirmation
+                .readStatus(caller)
                 .map(status -> new JsonObject()
                         .put("name", caller.account().name())
                         .put(

@@ -2,6 +2,8 @@ package datapunk.lake.web.password;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.connections.SecondFactorApi.CheckCode;
+import datapunk.lake.bus.connections.SecondFactorApi.Purpose;
 import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.PasswordSettings;
@@ -15,6 +17,7 @@ import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.BrowserName;
 import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.SecondFactorCheck;
 import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.response.Responses;
@@ -71,11 +74,12 @@ public final class PasswordSignIn {
     }
 
     private void signIn(RoutingContext ctx) {
-        var body = PasswordBody.read(ctx, "name", "password");
+        var body = PasswordBody.read(ctx, "name", "password", SecondFactorCheck.CODE);
         String name = body.require("name", String.class);
         String password = body.require("password", String.class);
+        String code = body.find(SecondFactorCheck.CODE, String.class).orElse("");
         hasher.attempt(Client.of(ctx).address(), name, () -> check(ctx, name, password), Checked::outcome)
-                .onComplete(checked -> respond(ctx, checked), ctx::fail);
+                .onComplete(checked -> respond(ctx, checked, code), ctx::fail);
     }
 
     private Future<Checked> check(RoutingContext ctx, String name, String password) {
@@ -105,12 +109,16 @@ public final class PasswordSignIn {
                 .otherwise(new Checked(checked.local(), checked.lookupHash(), Optional.empty(), true));
     }
 
-    private void respond(RoutingContext ctx, Checked checked) {
+    private void respond(RoutingContext ctx, Checked checked, String code) {
         Optional<Owner> account = checked.local().map(Stored::owner);
         if (checked.home().isPresent()) {
             router.forwardTo(ctx, checked.lookupHash(), checked.home().get());
         } else if (checked.isRightHere()) {
-            Responses.reply(ctx, openSession(ctx, account.orElseThrow(), checked.lookupHash()));
+            Owner owner = account.orElseThrow();
+            Responses.reply(
+                    ctx,
+                    SecondFactorCheck.require(bus, ctx, new CheckCode(owner, code, Purpose.SIGN_IN))
+                            .compose(_ -> openSession(ctx, owner, checked.lookupHash())));
         } else {
             Audit.recordFailure(bus, ctx, account, SignInMethod.PASSWORD);
             ctx.fail((checked.undecided() ? ShardsApi.UNDECIDED : PasswordApi.REFUSED).exception());

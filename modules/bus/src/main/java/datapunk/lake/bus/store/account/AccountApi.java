@@ -62,6 +62,11 @@ public final class AccountApi {
     public static final Fault DISABLED =
             Fault.user("account-disabled", "This account is disabled. Ask the administrator to enable it.");
 
+    /** The response to the session of a member who must have a second factor, and has none. */
+    public static final Fault SECOND_FACTOR_REQUIRED = Fault.user(
+            "second-factor-required",
+            "The administrator requires a second factor. Open the lake in a browser to set one up.");
+
     /** The response to a request for an account whose deletion has not finished. */
     public static final Fault DELETING = Fault.user("account-deleting", "This account is being deleted.");
 

@@ -6,5 +6,6 @@ public enum SignInMethod implements AuditCode {
     LINK,
     INVITATION,
     PASSWORD,
-    OPENID_CONNECT
+    OPENID_CONNECT,
+    SECOND_FACTOR
 }

@@ -1,0 +1,1 @@
+update lake set second_factor_required = ?

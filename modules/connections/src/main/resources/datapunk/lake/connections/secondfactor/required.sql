@@ -1,0 +1,1 @@
+select from lake where second_factor_required

@@ -1,0 +1,1 @@
+delete from session where shard_key = ? and secret_hash <> ?
