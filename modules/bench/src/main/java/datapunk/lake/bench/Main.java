@@ -34,6 +34,7 @@ import picocli.CommandLine.Command;
             DocumentsBench.class,
             NotesBench.class,
             OutlookBench.class,
+            SelectBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

@@ -77,6 +77,7 @@ import datapunk.lake.web.search.ModelRoutes;
 import datapunk.lake.web.search.PaymentRoutes;
 import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
+import datapunk.lake.web.search.SelectionRoutes;
 import datapunk.lake.web.search.SpendingRoutes;
 import datapunk.lake.web.shards.KnownShards;
 import datapunk.lake.web.shards.MoveRoutes;
@@ -321,6 +322,7 @@ final class WebRoutes {
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);
         new KindRoutes(bus).add(router);
         new RemovalRoutes(bus).add(router);
+        new SelectionRoutes(bus).add(router);
         MappingRoute.add(router, bus);
         new FolderRoutes(bus).add(router);
         new GeofenceRoutes(bus).add(router);

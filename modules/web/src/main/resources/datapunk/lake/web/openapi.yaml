@@ -2308,6 +2308,12 @@ paths:
             Any day of a trip, in place of `from` and `to` (`trip-unknown`). With `format=gpx`, the default kind is
             `moves`. The ZIP file of a trip or period has no edits, hidden or undated items, or uploads.
           schema: {type: string, format: date}
+        - name: selection
+          in: query
+          description: |
+            The ID of a selection, in place of `kind`, `from`, `to` and `trip`. The formats are `zip`, `ndjson`, `csv`,
+            `geojson` and `parquet`.
+          schema: {type: string, format: uuid}
         - name: format
           in: query
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
@@ -3608,6 +3614,153 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections:
+    post:
+      tags: [lake]
+      operationId: createSelection
+      x-access: member
+      summary: Select the results of a search, or everything about a person.
+      description: |
+        It changes nothing, and returns a preview. An action applies to exactly these items, whatever is imported later.
+        A selection has at most 250,000 items (`selection-too-large`). `docs/using/selecting.md` has the rules.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SelectionRequest'}
+      responses:
+        '201':
+          description: The selection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      tags: [lake]
+      operationId: listSelections
+      x-access: member
+      summary: List the selections that have had an action, the latest first.
+      responses:
+        '200':
+          description: The selections.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [selections]
+                properties:
+                  selections: {type: array, items: {$ref: '#/components/schemas/Selection'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}:
+    get:
+      tags: [lake]
+      operationId: readSelection
+      x-access: member
+      summary: Read a selection, with the progress of its action.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The selection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}/files:
+    get:
+      tags: [lake]
+      operationId: listSelectionFiles
+      x-access: member
+      summary: List the imported files that contain the selected items.
+      description: |
+        After a deletion, it lists those that still do.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The files. None has the action `remove`.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [files]
+                properties:
+                  files: {type: array, items: {$ref: '#/components/schemas/ItemFile'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}/hide:
+    post:
+      tags: [lake]
+      operationId: hideSelection
+      x-access: member
+      summary: Hide the selected items.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '202':
+          description: The action is committed. It runs in the background, also after a restart.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}/restore:
+    post:
+      tags: [lake]
+      operationId: restoreSelection
+      x-access: member
+      summary: Show the items that a selection has hidden.
+      description: |
+        Items that were hidden before, or were deleted since, stay so.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '202':
+          description: The action is committed. It runs in the background, also after a restart.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}/delete:
+    post:
+      tags: [lake]
+      operationId: deleteSelection
+      x-access: member
+      summary: Permanently delete the selected items, hidden or not.
+      description: |
+        Repeat it with `originals: drop` to remove the uploads that were kept.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                originals: {type: string, enum: [auto, keep, drop], default: auto, description: As for `/api/items/delete`.}
+                attachments: {type: boolean, default: false, description: Also deletes the pictures and files of chat messages.}
+      responses:
+        '202':
+          description: The action is committed. It runs in the background, also after a restart.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/selections/{id}/stop:
+    post:
+      tags: [lake]
+      operationId: stopSelection
+      x-access: member
+      summary: End the running action of a selection.
+      description: |
+        What it has done so far stays.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The selection.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Selection'}
         default: {$ref: '#/components/responses/Problem'}
   /api/items/hide:
     post:
@@ -8838,18 +8991,72 @@ components:
         files:
           type: array
           description: The imported files that contain the deleted items.
-          items:
-            type: object
-            required: [name, bytes, action, contents, locationOnly]
-            properties:
-              name: {type: string}
-              bytes: {type: integer}
-              contents: {type: object, additionalProperties: {type: integer}}
-              locationOnly: {type: boolean}
-              action:
-                type: string
-                description: As for a deleted period. Only `remove` removes the file.
-                enum: [remove, keep, keep-folder, external]
+          items: {$ref: '#/components/schemas/ItemFile'}
+    ItemFile:
+      type: object
+      required: [name, bytes, action, contents, locationOnly]
+      properties:
+        name: {type: string}
+        bytes: {type: integer}
+        contents: {type: object, additionalProperties: {type: integer}}
+        locationOnly: {type: boolean}
+        action:
+          type: string
+          description: As for a deleted period. Only `remove` removes the file.
+          enum: [remove, keep, keep-folder, external]
+    SelectionRequest:
+      type: object
+      description: It needs `search`, `person` or `ids`. The first two exclude each other.
+      properties:
+        search:
+          type: object
+          description: |
+            The parameters `q`, `mode`, `parse`, `from`, `to`, `kind`, `person`, `place`, `like`, `linked` and `zone` of
+            `/api/search`. It selects the results that have all words, and never those that match only by meaning.
+          additionalProperties: true
+        person: {type: string, description: 'An ID or a unique name. It selects the records of the person, and their cards.'}
+        ids: {type: array, maxItems: 10000, items: {type: string}, description: Search results to add.}
+        except: {type: array, maxItems: 10000, items: {type: string}, description: Search results to leave out.}
+        exceptKinds: {type: array, items: {type: string}, description: 'Kinds to leave out, as in `kinds`.'}
+        partial: {type: boolean, default: false, description: 'Adds the results with only some of the words, or a similar spelling.'}
+        shared: {type: boolean, default: true, description: 'Whether the emails, appointments and photos of `person` count if they also have other people.'}
+        zone: {type: string, default: UTC}
+    Selection:
+      type: object
+      required: [id, updated, total, kinds, includes, stays, indexing, action, status, done, hidden, missing]
+      properties:
+        id: {type: string, format: uuid}
+        updated: {type: string, format: date-time}
+        total: {type: integer, description: The number of selected items.}
+        kinds: {type: object, additionalProperties: {type: integer}, description: The number of each kind.}
+        includes:
+          type: object
+          description: Counts that deserve a second look. A zero is left out.
+          properties:
+            partial: {type: integer, description: 'Results with only some of the words, or a similar spelling.'}
+            meaning: {type: integer, description: Results from `ids` that match only by meaning.}
+            shared: {type: integer, description: Records that also have other people.}
+            notices: {type: integer, description: Notices of chats that would have nothing else left.}
+            links: {type: integer, description: Edits that link the names and addresses of the person. A deletion removes them.}
+            attachments: {type: integer, description: Files of the selected chat messages. They are not part of `total`.}
+        stays:
+          type: object
+          description: Related records that are not selected. A zero is left out.
+          properties:
+            partial: {type: integer}
+            meaning: {type: integer}
+            shared: {type: integer}
+            derived: {type: integer, description: 'Places, trips and notes of the timeline.'}
+            messages: {type: integer, description: The other messages and calls in the conversations of the selected ones.}
+            conversations: {type: integer, description: The conversations that have these.}
+            mentions: {type: integer, description: Other records that have the name of the person.}
+        indexing: {type: boolean, description: Whether the search index lacked recent changes.}
+        action: {type: [string, 'null'], enum: [hide, delete, restore, null], description: The latest action.}
+        status: {type: string, enum: [ready, running, done, stopped, failed]}
+        done: {type: integer, description: How many items the action has dealt with.}
+        hidden: {type: integer, description: How many items `restore` would show again.}
+        missing: {type: integer, description: How many items the lake no longer had.}
+        error: {type: string}
     Corrections:
       type: object
       examples:

@@ -42,6 +42,7 @@ import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.bus.store.oidc.IdentityApi;
 import datapunk.lake.bus.store.place.PlaceNameApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.selection.SelectionApi;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.bus.store.source.SourceApi;
 import datapunk.lake.edge.EdgeConfig;
@@ -100,6 +101,7 @@ class PinnedResponsesTest {
             QuotesApi.class,
             RemovalApi.class,
             SearchApi.class,
+            SelectionApi.class,
             SessionApi.class,
             SpendingApi.class,
             StatementApi.class,

@@ -147,6 +147,22 @@ class DeletedTextIT {
     }
 
     @Test
+    void aPersonLeavesNeitherTextNorName() throws IOException {
+        Acquaintances.upload(lake, folder);
+        post("/api/corrections", new JsonObject("""
+                {"corrections": [{"kind": "link-person", "person": "maja@example.org", "other": "whatsapp:Maja Vexholm"}]}
+                """));
+        assertStored("vexholm", "correction.value");
+        String selection =
+                post("/api/selections", JsonObject.of("person", "Maja Vexholm")).getString("id");
+        post("/api/selections/" + selection + "/delete", JsonObject.of("originals", "drop"));
+        for (String marker : List.of("vexholm", "vexplan", "vextent", "vexroom", "vexlake")) {
+            assertGone(marker);
+        }
+        assertStored("stove", "item.body");
+    }
+
+    @Test
     void archivesOfChatsLeaveNoNameOrRejectedLine() throws IOException {
         byte[] telegram = """
         {"name": "vexrita", "type": "personal_chat", "id": 7, "messages": [

@@ -1,7 +1,7 @@
 /**
  * Corrections, notes, hidden items and deleted periods.
  *
- * <p>Tests {@code docs/using/editing.md}.
+ * <p>Tests {@code docs/using/editing.md} and {@code docs/using/selecting.md}.
  */
 @NullMarked
 package datapunk.lake.acceptance.editing;

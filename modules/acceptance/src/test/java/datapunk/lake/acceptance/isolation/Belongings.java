@@ -215,6 +215,25 @@ record Belongings(Account member, TestDatabase database) {
         }
     }
 
+    /** The selections that get an action are empty, so that it changes nothing that another case needs. */
+    private static void addSelections(Account member) {
+        member.put(
+                "selection",
+                member.own("POST /api/selections", "{'ids':['{mail}']}").at("/id"));
+        for (String name : List.of("usedSelection", "emptySelection", "otherSelection")) {
+            member.put(
+                    name,
+                    member.own("POST /api/selections", "{'ids':['{mail}'],'except':['{mail}']}")
+                            .at("/id"));
+        }
+        member.own("POST /api/selections/{usedSelection}/hide", "");
+        Await.until(
+                "the selection is hidden",
+                () -> member.own("GET /api/selections/{usedSelection}")
+                        .at("/status")
+                        .equals("done"));
+    }
+
     /** Finds the IDs of derived data, once the member's background work is done. */
     static void findIds(Account member) {
         member.put(
@@ -223,6 +242,7 @@ record Belongings(Account member, TestDatabase database) {
         member.put("mail", entry(member, "2019-04-02", "Ramen with"));
         member.put("document", member.own("GET /api/documents?type=pdf").at("/documents/0/id"));
         member.put("attachment", member.get("mail") + ".1");
+        addSelections(member);
         member.put("workout", member.own("GET /api/vitals/workouts").at("/workouts/0/id"));
         member.put("appointment", entry(member, "2019-04-02", "Dinner"));
         member.put("person", member.own("GET /api/people").at("/people/0/id"));

@@ -111,6 +111,10 @@ final class ReadCases {
             GET /api/photos/{photo} | {word}
             GET /api/photos/{photo}/faces | {word}
             GET /api/items/removed | {word}
+            GET /api/selections | {usedSelection}
+            GET /api/selections/{selection} | {selection}
+            GET /api/selections/{selection}/files | 'action':
+            GET /api/export?selection={selection}&format=csv | The soup of {word}
             GET /api/documents | The ticket of {word}
             GET /api/documents?source=email&year=2019 | {word}.txt
             GET /api/documents/{document} | The ticket of {word}

@@ -195,6 +195,11 @@ final class WriteCases {
                 "correction");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
         add(BY_ID, "DELETE /api/corrections/{batch}?batch=true", "", "correction");
+        add(BY_ID, "POST /api/selections", "{'ids':['{photo}']}", "selection");
+        add(BY_ID, "POST /api/selections/{selection}/stop", "", "");
+        add(BY_ID, "POST /api/selections/{usedSelection}/restore", "", "selection");
+        add(BY_ID, "POST /api/selections/{emptySelection}/hide", "", "selection");
+        add(BY_ID, "POST /api/selections/{otherSelection}/delete", "", "selection");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
         add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
         add(BY_ID, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");

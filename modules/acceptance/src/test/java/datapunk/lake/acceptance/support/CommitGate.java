@@ -19,13 +19,17 @@ public final class CommitGate implements AutoCloseable {
 
     /** Holds each chunk that follows at least this many committed records of its file. */
     public CommitGate(TestDatabase database, int committed) {
+        this(database, "import_file", "old.checkpoint >= " + committed + " and new.checkpoint > old.checkpoint");
+    }
+
+    /** Holds each update of a table that meets a condition on its {@code old} and {@code new} row. */
+    public CommitGate(TestDatabase database, String table, String condition) {
         this.database = database;
         database.execute("""
                 create function wait_at_gate() returns trigger language plpgsql as
                     'begin perform pg_advisory_xact_lock_shared(%d); return new; end';
-                create trigger gate before update on import_file for each row
-                    when (old.checkpoint >= %d and new.checkpoint > old.checkpoint) execute function wait_at_gate()
-                """.formatted(LOCK, committed));
+                create trigger gate before update on %s for each row when (%s) execute function wait_at_gate()
+                """.formatted(LOCK, table, condition));
         try {
             holder = database.connect();
             try (var statement = holder.createStatement()) {

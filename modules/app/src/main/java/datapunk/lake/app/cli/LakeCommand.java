@@ -31,6 +31,7 @@ import datapunk.lake.app.cli.search.ListeningCommand;
 import datapunk.lake.app.cli.search.ModelsCommand;
 import datapunk.lake.app.cli.search.PeopleCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
+import datapunk.lake.app.cli.search.SelectCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.cli.share.ShareCommand;
@@ -85,6 +86,7 @@ import picocli.CommandLine.Spec;
             EditCommand.class,
             DeleteCommand.class,
             ItemsCommand.class,
+            SelectCommand.class,
             KeysCommand.class,
             AccountsCommand.class,
             AuditCommand.class,

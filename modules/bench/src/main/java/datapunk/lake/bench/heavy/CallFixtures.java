@@ -34,6 +34,8 @@ final class CallFixtures {
             "An event stream does not end.",
             "/api/export",
             "Full exports have their own benchmark.",
+            "/api/selections/.*",
+            "Selections have their own benchmark.",
             "/api/shards/peer/.*",
             "Only another shard may call it.",
             "/api/(tile-server|shared/map)/.*",

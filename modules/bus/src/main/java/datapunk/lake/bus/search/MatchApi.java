@@ -47,6 +47,6 @@ public final class MatchApi {
     public record Limits(
             List<ItemId> except, Set<ObservationKind> exceptKinds, boolean withPartial, boolean withShared) {}
 
-    /** The items, in no order. */
-    public record FoundItems(List<SelectedItem> items, Preview preview) implements BusMessage {}
+    /** The items, in no order. It has the aliases of a person only if none of their records is left out. */
+    public record FoundItems(List<SelectedItem> items, Preview preview, List<String> aliases) implements BusMessage {}
 }

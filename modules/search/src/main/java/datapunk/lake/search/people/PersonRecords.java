@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
 
@@ -44,9 +45,16 @@ public final class PersonRecords {
         return Documents.ofAliases(person.listAliases());
     }
 
-    /** Matches the records that have the person's name in their words. */
-    public Query matchMentions() {
-        return new PhraseQuery(Documents.WORDS, Tokens.sequence(person.name()).toArray(String[]::new));
+    /** Matches the records that have the person's name in a field of the index. */
+    public Query matchName(String field) {
+        return new PhraseQuery(field, Tokens.sequence(person.name()).toArray(String[]::new));
+    }
+
+    /** Lists the person's addresses, numbers and names in sources. */
+    public List<String> listAliases() {
+        return Stream.concat(person.listAliases().stream().map(PersonId::text), person.listAddresses().stream())
+                .distinct()
+                .toList();
     }
 
     /** Lists the IDs of all cards, including outdated ones. */

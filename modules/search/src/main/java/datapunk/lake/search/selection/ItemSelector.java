@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.selection.SelectionApi.SelectedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.PersonRecords;
@@ -18,6 +19,7 @@ import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Search;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +50,7 @@ public final class ItemSelector {
     private final Map<String, FixedBitSet> reasons = new LinkedHashMap<>();
 
     private final Set<SelectedItem> items = new HashSet<>();
+    private final List<String> aliases = new ArrayList<>();
 
     /** Starts with the results that the request names by ID. */
     public ItemSelector(IndexSnapshot snapshot, MatchApi.FindItems request) throws IOException {
@@ -75,23 +78,36 @@ public final class ItemSelector {
         Set<UUID> cards = Set.copyOf(person.listCards());
         records.forEachNumbered(
                 person.matchRecords(), (doc, columns) -> (person.isShared(columns) ? shared : own).set(doc));
-        FixedBitSet mentions = subtract(subtract(records.findMatches(person.matchMentions()), own), shared);
-        records.forEachNumbered(person.matchMentions(), (doc, columns) -> {
-            if (cards.contains(columns.key().id())) {
-                mentions.clear(doc);
-            }
-        });
         chosen.or(own);
         if (request.limits().withShared()) {
             chosen.or(shared);
         }
         reasons.put("shared", shared);
-        reasons.put("mentions", mentions);
+        reasons.put("mentions", subtract(subtract(findMentions(person, cards), own), shared));
+        MatchApi.Limits limits = request.limits();
+        if (limits.except().isEmpty() && unwanted.isEmpty() && (limits.withShared() || shared.cardinality() == 0)) {
+            aliases.addAll(person.listAliases());
+        }
         cards.stream()
                 .map(card -> new SelectedItem(new ItemId(ItemId.NO_TIME, card), ObservationKind.CONTACT))
                 .filter(card -> !request.limits().except().contains(card.id())
                         && !unwanted.contains(card.kind().code()))
                 .forEach(items::add);
+    }
+
+    /** The notices of a chat with the person have its name, but the store adds them to the selection. */
+    private FixedBitSet findMentions(PersonRecords person, Set<UUID> cards) throws IOException {
+        var mentions = new FixedBitSet(chosen.length());
+        FixedBitSet named = records.findMatches(person.matchName(Documents.PEOPLE));
+        records.forEachNumbered(person.matchName(Documents.WORDS), (doc, columns) -> {
+            boolean isNotice = named.get(doc)
+                    && Kinds.code(columns.kind()).equals(ObservationKind.CHAT.code())
+                    && !columns.hasParticipants();
+            if (!isNotice && !cards.contains(columns.key().id())) {
+                mentions.set(doc);
+            }
+        });
+        return mentions;
     }
 
     /** Returns the items; fault {@code selection-too-large}. */
@@ -120,7 +136,8 @@ public final class ItemSelector {
         });
         return new MatchApi.FoundItems(
                 List.copyOf(items),
-                new Preview(kinds, includes, stays, !records.snapshot().isCurrent()));
+                new Preview(kinds, includes, stays, !records.snapshot().isCurrent()),
+                List.copyOf(aliases));
     }
 
     private void add(Columns columns) throws IOException {

@@ -117,11 +117,14 @@ final class SelectionJobs {
                                 && (member.isHidden() || unmarked.contains(member.position())));
                 rows.advance(batch, hidden, missing);
             }
-            case DELETE ->
-                rows.advance(
-                        batch,
-                        Set.of(),
-                        removal.deleteBatch(batch.addMarkedEntries(shown), stored.originals(), stored.attachments()));
+            case DELETE -> {
+                int missing =
+                        removal.deleteBatch(batch.addMarkedEntries(shown), stored.originals(), stored.attachments());
+                if (batch.end() == stored.view().total()) {
+                    rows.deleteLinks();
+                }
+                rows.advance(batch, Set.of(), missing);
+            }
             case RESTORE -> {
                 removal.unmark(batch.listMarks(Member::isHidden).stream()
                         .filter(mark -> !mark.isDeleted())

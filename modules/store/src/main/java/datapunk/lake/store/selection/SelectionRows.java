@@ -77,6 +77,9 @@ final class SelectionRows {
                     stays.put("messages", row.getInt(2));
                     stays.put("conversations", row.getInt(3));
                 });
+        List<UUID> links =
+                statements.queryList("links", UUID.class, shard, asked.aliases().toArray(String[]::new));
+        includes.put("links", links.size());
         includes.put("attachments", listAttachments().size());
         Stream.of(kinds, includes, stays).forEach(counts -> counts.values().removeIf(count -> count == 0));
         var preview = new Preview(kinds, includes, stays, asked.preview().indexing());
@@ -87,6 +90,7 @@ final class SelectionRows {
                 id,
                 asked.zone().getId(),
                 RecordJson.write(preview).encode(),
+                statements.uuids(links),
                 total);
         return read().view();
     }
@@ -102,6 +106,10 @@ final class SelectionRows {
                         .toArray(),
                 items.stream().map(item -> item.id().item()).toArray(UUID[]::new),
                 items.stream().map(item -> item.kind().code()).toArray(String[]::new));
+    }
+
+    void deleteLinks() throws SQLException {
+        statements.update("links_delete", shard, id);
     }
 
     List<UUID> listAttachments() throws SQLException {

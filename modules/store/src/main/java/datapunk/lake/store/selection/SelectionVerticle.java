@@ -3,6 +3,9 @@ package datapunk.lake.store.selection;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.deletion.DeletionReport;
+import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
 import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.bus.store.selection.SelectionApi;
 import datapunk.lake.bus.store.selection.SelectionApi.Contents;
@@ -10,6 +13,7 @@ import datapunk.lake.bus.store.selection.SelectionApi.SourceFiles;
 import datapunk.lake.bus.store.selection.SelectionApi.Status;
 import datapunk.lake.bus.store.selection.SelectionApi.Target;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.deletion.AffectedFiles;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.removal.EntryMarks;
@@ -24,6 +28,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -88,8 +93,19 @@ public final class SelectionVerticle extends VerticleBase {
                     batch.listMarks(_ -> true).forEach(mark -> readings.addAll(mark.readings()));
                     readings.addAll(new EntryMarks(connection, shard).findReadings(batch.addMarkedEntries(shown)));
                 })
-                .compose(_ -> jobs.read(connection -> new AffectedFiles(connection, shard).list(readings)))
-                .map(SourceFiles::new);
+                .compose(stored -> jobs.read(connection -> new SourceFiles(new AffectedFiles(connection, shard)
+                        .list(readings).stream()
+                                .filter(file -> !hasLostItsPhotos(file, stored))
+                                .toList())));
+    }
+
+    /** The deleted photos of an uploaded folder are removed one by one. */
+    private static boolean hasLostItsPhotos(AffectedFile file, StoredSelection stored) {
+        return stored.view().action().equals(Optional.of(SelectionApi.Action.DELETE))
+                && stored.view().status() == Status.DONE
+                && stored.originals() != OriginalsPolicy.KEEP
+                && file.action() == DeletionReport.Action.KEEP_FOLDER
+                && file.contents().keySet().equals(Set.of(KindGroup.PHOTOS.code()));
     }
 
     private Future<Contents> listContents(Target target) {
@@ -103,7 +119,7 @@ public final class SelectionVerticle extends VerticleBase {
                 .map(files -> new Contents(Set.copyOf(kinds), Set.copyOf(items), Set.copyOf(files)));
     }
 
-    private Future<?> readBatches(Target target, BatchReader reader) {
+    private Future<StoredSelection> readBatches(Target target, BatchReader reader) {
         return read(target).compose(stored -> {
             int total = stored.view().total();
             Future<?> last = Future.succeededFuture();
@@ -117,7 +133,7 @@ public final class SelectionVerticle extends VerticleBase {
                                     return true;
                                 })));
             }
-            return last;
+            return last.map(stored);
         });
     }
 }

@@ -1,12 +1,23 @@
--- The number of removed entries, with a page of them or with one.
+-- The number of removed entries, with a page of them or with one. Titles are read only for the page.
 with asked as (
     select ?::int as shard, ?::text as entry
-), removed as (
+), entries as materialized (
+    select r.entry, max(r.removed) as removed
+    from asked a
+    join removed_item r on r.shard_key = a.shard and a.entry is null
+    group by r.entry
+    union all
+    select r.entry, max(r.removed)
+    from asked a
+    join removed_item r on r.shard_key = a.shard and r.entry = a.entry
+    group by r.entry
+), page as (
     select r.entry, coalesce(max(r.kind) filter (where r.kind in ('chat', 'call', 'message')), min(r.kind)) as kind,
            bool_or(r.conversation) as conversation, bool_and(r.deleted) as deleted, max(r.removed) as removed,
            coalesce((array_agg(i.title order by r.kind in ('chat', 'call', 'message') desc, i.stated desc) filter (where i.title is not null))[1], '') as title
     from asked a
-    join removed_item r on r.shard_key = a.shard and (a.entry is null or r.entry = a.entry)
+    cross join (select entry from entries order by removed desc, entry offset ? limit ?) e
+    cross join lateral (select * from removed_item where entry = e.entry and shard_key = a.shard offset 0) r
     left join lateral (
         select left(i.title, 300) as title, i.stated from hidden_item i
         where i.shard_key = a.shard and i.stream = r.stream and i.t = r.t and i.id = r.id
@@ -24,7 +35,7 @@ with asked as (
     ) i on true
     group by r.entry
 )
-select (select count(*) from removed), p.entry, p.kind, p.title, p.deleted, p.removed, p.conversation
+select (select count(*) from entries), p.entry, p.kind, p.title, p.deleted, p.removed, p.conversation
 from (select) one
-left join (select * from removed order by removed desc, entry offset ? limit ?) p on true
+left join page p on true
 order by p.removed desc, p.entry

@@ -1,5 +1,6 @@
 -- Items that the user has selected, and what is being done with them. Neither table holds any text, not even the query.
 -- preview: the counts, as SelectionApi.Preview has them. action: the latest one, or null.
+-- links: the corrections that link a selected person's names and addresses, which a deletion also removes.
 -- done: the position up to which the action is committed. missing: how many of these items the lake no longer had.
 -- hidden: the number of its items with is_hidden.
 -- run: counts the actions, so that a process notices when the one that it works on was replaced.
@@ -10,6 +11,7 @@ create table selection (
     updated     timestamptz not null default now(),
     zone        text        not null,
     preview     jsonb       not null,
+    links       uuid[]      not null,
     total       int         not null,
     action      text check (action in ('hide', 'delete', 'restore')),
     status      text        not null default 'ready' check (status in ('ready', 'running', 'done', 'stopped', 'failed')),

@@ -1,1 +1,1 @@
-insert into selection (shard_key, id, zone, preview, total) values (?, ?, ?, ?::jsonb, ?)
+insert into selection (shard_key, id, zone, preview, links, total) values (?, ?, ?, ?::jsonb, ?, ?)

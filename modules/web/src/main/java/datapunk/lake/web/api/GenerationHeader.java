@@ -29,7 +29,7 @@ public final class GenerationHeader {
     }
 
     /** Sends the newest generation of the database; nothing if the database is away. Never fails. */
-    static Future<?> writeLatest(RoutingContext ctx, Bus bus, Owner owner) {
+    public static Future<?> writeLatest(RoutingContext ctx, Bus bus, Owner owner) {
         return bus.ask(StoreApi.GENERATION, new StoreApi.ReadGeneration(owner))
                 .onSuccess(now -> write(ctx.response(), now.value()))
                 .otherwiseEmpty();

@@ -55,10 +55,7 @@ public record RemovalRoutes(Bus bus) {
                 .explain((field, expected) -> BodyFields.describe(field + " must be " + expected + "."));
         boolean dryRun = body.find("dryRun", Boolean.class).orElse(false);
         boolean attachments = body.find("attachments", Boolean.class).orElse(false);
-        OriginalsPolicy originals = Stream.of(OriginalsPolicy.values())
-                .filter(policy -> RecordJson.toCode(policy).equals(body.json().getValue("originals", "auto")))
-                .findFirst()
-                .orElseThrow(() -> malformed("originals must be auto, keep or drop."));
+        OriginalsPolicy originals = readOriginals(body);
         var account = new MediaApi.Account(selection.owner());
         send(
                 ctx,
@@ -69,6 +66,14 @@ public record RemovalRoutes(Bus bus) {
                         .compose(done -> dryRun
                                 ? Future.succeededFuture(done)
                                 : cleanUp(account).map(done)));
+    }
+
+    /** Reads what a deletion is to do with the uploads that contain its items. */
+    public static OriginalsPolicy readOriginals(BodyFields body) {
+        return Stream.of(OriginalsPolicy.values())
+                .filter(policy -> RecordJson.toCode(policy).equals(body.json().getValue("originals", "auto")))
+                .findFirst()
+                .orElseThrow(() -> malformed("originals must be auto, keep or drop."));
     }
 
     /** The deletion is committed, and the background work would find it later anyway. */

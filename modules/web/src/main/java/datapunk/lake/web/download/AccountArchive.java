@@ -2,6 +2,7 @@ package datapunk.lake.web.download;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /** Writes an account or a period as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
 final class AccountArchive {
@@ -46,8 +48,10 @@ final class AccountArchive {
     void write(Optional<OriginalStore> store) throws IOException {
         var source = new RecordSource(bus, progress, period, _ -> true);
         progress.expect(source.count(_ -> true), 0);
+        Optional<Predicate<ItemId>> inPeriod =
+                period.always() ? Optional.empty() : Optional.of(id -> id.hasTime() && period.contains(id.time()));
         Optional<ArchiveOriginals> originals =
-                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, period));
+                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, inPeriod));
         if (originals.isPresent()) {
             originals.get().count();
         }

@@ -5,7 +5,6 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.export.ExportLayout;
@@ -30,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -60,7 +60,7 @@ final class ArchiveOriginals {
     private final Owner owner;
     private final ExportZip zip;
     private final OriginalStore store;
-    private final Period period;
+    private final Predicate<ItemId> filter;
     private final List<ExportApi.UploadedFile> uploads;
     private final Set<String> includedUploads = new HashSet<>();
     private final Map<String, Integer> names = new HashMap<>();
@@ -70,15 +70,16 @@ final class ArchiveOriginals {
     private @Nullable String openFile;
     private @Nullable OutputStream mailbox;
 
-    /** For a period, no upload is added, because it can contain any other data. */
-    ArchiveOriginals(Bus bus, ExportProgress progress, ExportZip zip, OriginalStore store, Period period) {
+    /** With a filter for the items, no upload is added, because it can contain any other data. */
+    ArchiveOriginals(
+            Bus bus, ExportProgress progress, ExportZip zip, OriginalStore store, Optional<Predicate<ItemId>> filter) {
         this.bus = bus;
         this.progress = progress;
         this.owner = progress.owner();
         this.zip = zip;
         this.store = store;
-        this.period = period;
-        this.uploads = !period.always()
+        this.filter = filter.orElse(_ -> true);
+        this.uploads = filter.isPresent()
                 ? List.of()
                 : bus.ask(ExportApi.LIST_UPLOADS, new ExportApi.ListUploads(owner))
                         .await()
@@ -132,9 +133,9 @@ final class ArchiveOriginals {
         var page = list(new UUID(0, 0)).files();
         while (!page.isEmpty()) {
             for (MediaApi.LocatedFile file : page) {
-                boolean isInPeriod = period.always()
-                        || (file.id().hasTime() && period.contains(file.id().time()));
-                if (isInPeriod && wanted.test(file) && file.uploads().stream().noneMatch(includedUploads::contains)) {
+                if (filter.test(file.id())
+                        && wanted.test(file)
+                        && file.uploads().stream().noneMatch(includedUploads::contains)) {
                     task.run(file);
                 }
             }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.selection.SelectionApi;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.ObservationKind;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,12 +79,26 @@ sealed interface ExportRequest {
         }
     }
 
+    /** The items of a selection: a ZIP file, unless there is a format. */
+    record Selected(UUID id, Optional<RecordFormat> format, boolean originals) implements ExportRequest {
+        @Override
+        public String name() {
+            return "selection";
+        }
+
+        @Override
+        public String extension() {
+            return format.map(RecordFormat::code).orElse("zip");
+        }
+    }
+
     /** Reads a query. An unknown parameter is refused, because a mistyped filter would export more than intended. */
     static ExportRequest parse(MultiMap query) {
         for (String name : query.names()) {
-            if (!List.of("kind", "from", "to", "format", "originals", "link").contains(name)) {
+            if (!List.of("kind", "from", "to", "format", "originals", "link", "selection")
+                    .contains(name)) {
                 throw Params.malformed(
-                        Params.brief(name), "is unknown. Use kind, from, to, trip, format or originals.");
+                        Params.brief(name), "is unknown. Use kind, from, to, trip, selection, format or originals.");
             }
         }
         var params = new Params(query);
@@ -90,6 +106,9 @@ sealed interface ExportRequest {
         String originals = params.text("originals").orElse("false");
         if (!originals.matches("true|false")) {
             throw Params.malformed("originals", "must be true or false.");
+        }
+        if (query.contains("selection")) {
+            return parseSelected(query, format.orElse("zip"), originals.equals("true"));
         }
         Period period = PeriodParser.of(params);
         if (!query.contains("kind")) {
@@ -102,6 +121,24 @@ sealed interface ExportRequest {
             throw Params.malformed("originals", "applies only to the whole account, a period or a trip. Omit kind.");
         }
         return parse(params.text("kind").orElse("").toLowerCase(Locale.ROOT), period, format.orElse("ndjson"));
+    }
+
+    private static Selected parseSelected(MultiMap query, String format, boolean originals) {
+        if (Stream.of("kind", "from", "to").anyMatch(query::contains)) {
+            throw Params.malformed("selection", "cannot be combined with kind, from, to or trip.");
+        }
+        requireFormat("a selection", format, List.of("zip", "ndjson", "csv", "geojson", "parquet"));
+        if (originals && !format.equals("zip")) {
+            throw Params.malformed("originals", "needs the format zip.");
+        }
+        String id =
+                new Params(query).text("selection").filter(Params::isId).orElseThrow(SelectionApi.UNKNOWN::exception);
+        return new Selected(
+                UUID.fromString(id),
+                Optional.of(format)
+                        .filter(code -> !code.equals("zip"))
+                        .map(code -> RecordFormat.valueOf(code.toUpperCase(Locale.ROOT))),
+                originals);
     }
 
     private static ExportRequest parse(String kind, Period period, String format) {

@@ -15,6 +15,7 @@ import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
 import datapunk.lake.web.export.ListPages;
+import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.response.EndMark;
 import datapunk.lake.web.response.ResponseStream;
 import datapunk.lake.web.response.Responses;
@@ -136,6 +137,7 @@ public final class ExportRoutes {
                 record(ctx, permit.owner(), request);
             }
         });
+        var origin = JsonObject.of("created", now.toString(), "lake_version", version);
         switch (request) {
             case ExportRequest.TimelineList list -> sendList(ctx, permit.owner(), list);
             case ExportRequest.Records records -> {
@@ -146,18 +148,38 @@ public final class ExportRoutes {
                     source.write(records::includes, records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
                 });
             }
-            case ExportRequest.Archive(boolean withOriginals, Period period) -> {
-                // The encoding keeps the server from compressing it again.
-                response.putHeader(HttpHeaders.CONTENT_TYPE, "application/zip")
-                        .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
-                var origin = JsonObject.of("created", now.toString(), "lake_version", version);
-                stream(
+            case ExportRequest.Archive(boolean withOriginals, Period period) ->
+                streamZip(
                         ctx,
                         permit,
                         (progress, out) -> new AccountArchive(bus, progress, new ExportZip(out, origin), period)
                                 .write(Optional.of(originals).filter(_ -> withOriginals)));
+            case ExportRequest.Selected(UUID id, Optional<RecordFormat> format, boolean withOriginals) -> {
+                if (format.isPresent()) {
+                    response.putHeader(HttpHeaders.CONTENT_TYPE, format.get().mediaType());
+                    stream(
+                            ctx,
+                            permit,
+                            (progress, out) -> new SelectionExport(bus, progress, id).write(format.get(), out));
+                } else {
+                    streamZip(
+                            ctx,
+                            permit,
+                            (progress, out) -> new SelectionExport(bus, progress, id)
+                                    .write(
+                                            new ExportZip(out, origin),
+                                            Optional.of(originals).filter(_ -> withOriginals)));
+                }
             }
         }
+    }
+
+    /** The encoding keeps the server from compressing it again. */
+    private void streamZip(RoutingContext ctx, ExportLinks.Permit permit, Content content) {
+        ctx.response()
+                .putHeader(HttpHeaders.CONTENT_TYPE, "application/zip")
+                .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
+        stream(ctx, permit, content);
     }
 
     private void record(RoutingContext ctx, Owner owner, ExportRequest request) {

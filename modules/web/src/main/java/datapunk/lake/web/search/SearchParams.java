@@ -35,6 +35,13 @@ final class SearchParams {
         return params.values;
     }
 
+    /** Reads the parameters with these names from an object alone. */
+    static MultiMap of(JsonObject fields, List<String> names) {
+        var params = new SearchParams(names);
+        fields.forEach(field -> params.addField(field.getKey(), field.getValue()));
+        return params.values;
+    }
+
     /** Vert.x would split a query at a semicolon, and garble unescaped or invalid UTF-8 without an error. */
     private void addUrl(String uri) {
         QueryStringDecoder.builder()

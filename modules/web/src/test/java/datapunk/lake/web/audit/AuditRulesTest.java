@@ -34,6 +34,7 @@ class AuditRulesTest {
             DELETE /api/shares/{id}
             POST /api/accounts
             POST /api/corrections
+            POST /api/selections/{id}/delete
             POST /api/ask
             """;
 
@@ -56,6 +57,7 @@ class AuditRulesTest {
             POST /api/oidc/sign-in/start
             POST /api/oidc/link/start
             POST /api/export/link
+            POST /api/selections
             POST /api/session/handover
             # These add data or derive it again. Imports have their own history.
             POST /api/uploads
@@ -78,6 +80,9 @@ class AuditRulesTest {
             # These are edits that can be changed back.
             DELETE /api/corrections/{id}
             POST /api/items/hide
+            POST /api/selections/{id}/hide
+            POST /api/selections/{id}/restore
+            POST /api/selections/{id}/stop
             POST /api/items/restore
             POST /api/geofences
             PATCH /api/geofences/{id}

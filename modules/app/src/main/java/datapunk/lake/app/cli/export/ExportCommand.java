@@ -72,6 +72,13 @@ public final class ExportCommand implements Callable<Integer> {
     String trip;
 
     @Option(
+            names = "--selection",
+            paramLabel = "ID",
+            description = "Only the items that the select command has selected: zip, ndjson, csv, geojson or parquet.")
+    @Nullable
+    String selection;
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
             description = "With --kind: ndjson, csv, geojson, gpx, kml, parquet, vcf (contacts) or ics (appointments),"
@@ -122,6 +129,7 @@ public final class ExportCommand implements Callable<Integer> {
         Optional.ofNullable(from).ifPresent(value -> parameters.put("from", resolve(value)));
         Optional.ofNullable(to).ifPresent(value -> parameters.put("to", resolve(value)));
         Optional.ofNullable(trip).ifPresent(value -> parameters.put("trip", resolve(value)));
+        Optional.ofNullable(selection).ifPresent(value -> parameters.put("selection", value));
         Optional.ofNullable(format)
                 .or(() -> extension.find() ? Optional.of(extension.group(1)) : Optional.empty())
                 .ifPresent(value -> parameters.put("format", value));

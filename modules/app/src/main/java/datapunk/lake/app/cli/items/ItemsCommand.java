@@ -1,8 +1,8 @@
 package datapunk.lake.app.cli.items;
 
 import datapunk.lake.app.cli.options.AccountOption;
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.OriginalsOptions;
 import datapunk.lake.app.client.ItemClient;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -31,17 +31,6 @@ public final class ItemsCommand implements Callable<Integer> {
 
     @Mixin
     AccountOption account = new AccountOption();
-
-    /** What happens to uploaded files. */
-    static final class Originals {
-        @Option(names = "--keep-originals", description = "Keep even an uploaded file that holds only this item.")
-        boolean keep;
-
-        @Option(
-                names = "--drop-originals",
-                description = "Remove every uploaded file that contains the items, after saving its other media.")
-        boolean drop;
-    }
 
     @Override
     public Integer call() {
@@ -73,22 +62,17 @@ public final class ItemsCommand implements Callable<Integer> {
     int delete(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids,
-            @ArgGroup @Nullable Originals originals,
+            @ArgGroup @Nullable OriginalsOptions originals,
             @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
                     boolean attachments,
             @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes) {
-        String policy = originals == null ? "auto" : originals.keep ? "keep" : originals.drop ? "drop" : "auto";
+        String policy = OriginalsOptions.toPolicy(originals);
         if (!yes) {
             run(
                     options,
                     client -> client.delete(ids, policy, attachments, true),
                     preview -> ItemsText.deleted(preview, false));
-            if (!options.canAsk()) {
-                throw new CommandException("Nothing was deleted. Add --yes to delete. This cannot be undone.");
-            }
-            if (!options.confirms("Delete permanently?")) {
-                throw new CommandException("Nothing was deleted.");
-            }
+            options.requireDeletionConfirmed();
         }
         return run(
                 options,

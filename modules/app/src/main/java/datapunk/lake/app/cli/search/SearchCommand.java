@@ -41,6 +41,9 @@ public final class SearchCommand implements Callable<Integer> {
     @Mixin
     private SearchOptions search = new SearchOptions();
 
+    @Mixin
+    private PagingOptions paging = new PagingOptions();
+
     @Option(
             names = "--immich",
             description = "Find up to 100 photos by what they show. Sends the query to your Immich server.")
@@ -66,7 +69,7 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonObject parameters = search.parameters();
+        JsonObject parameters = search.parameters().mergeIn(paging.parameters());
         ZoneId zone = search.zone();
         long actions = Stream.of(immich || !parameters.isEmpty(), show != null, status, meaning != null)
                 .filter(given -> given)

@@ -1,7 +1,6 @@
 package datapunk.lake.app.cli.search;
 
 import datapunk.lake.app.cli.options.UsageException;
-import datapunk.lake.bus.search.SearchRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The query, filters and paging of the search command. */
+/** The query and the filters of a search. */
 final class SearchOptions {
     @Parameters(
             paramLabel = "QUERY",
@@ -56,15 +55,6 @@ final class SearchOptions {
             description = "Recognise filters in the query, such as \"in Tokyo 2019\". Default: only without --mode.")
     private @Nullable Boolean parse;
 
-    @Option(names = "--sort", paramLabel = "ORDER", description = "relevance (the default), newest or oldest.")
-    private @Nullable String sort;
-
-    @Option(names = "--limit", paramLabel = "N", description = "Results per page, at most 1000. Default: 20.")
-    private @Nullable Integer limit;
-
-    @Option(names = "--after", paramLabel = "CURSOR", description = "Show the next page, as the previous one says.")
-    private @Nullable String after;
-
     /** The zone of dates and times. */
     ZoneId zone() {
         return days.zone();
@@ -72,9 +62,6 @@ final class SearchOptions {
 
     /** The parameters of {@code /api/search} that were given, without the zone. */
     JsonObject parameters() {
-        if (limit != null && (limit < 1 || limit > SearchRequest.MAX_LIMIT)) {
-            throw new UsageException("Invalid --limit \"" + limit + "\". Use 1 to " + SearchRequest.MAX_LIMIT + ".");
-        }
         JsonObject parameters = days.parameters()
                 .put("q", String.join(" ", words))
                 .put("kind", String.join(",", kinds))
@@ -83,10 +70,7 @@ final class SearchOptions {
                 .put("place", place)
                 .put("like", like)
                 .put("mode", oneOf("--mode", mode, "words", "meaning", "hybrid"))
-                .put("parse", parse)
-                .put("sort", oneOf("--sort", sort, "relevance", "newest", "oldest"))
-                .put("limit", limit)
-                .put("after", after);
+                .put("parse", parse);
         parameters.getMap().values().removeIf(value -> value == null || "".equals(value));
         return parameters;
     }

@@ -88,8 +88,19 @@ public final class SelectionApi {
     public record Preview(
             Map<String, Integer> kinds, Map<String, Integer> includes, Map<String, Integer> stays, boolean indexing) {}
 
-    /** Requests a selection. {@code withNotices} adds the notices of chats that would have nothing else left. */
-    public record Create(Owner owner, ZoneId zone, List<SelectedItem> items, Preview preview, boolean withNotices)
+    /**
+     * Requests a selection.
+     *
+     * @param withNotices whether to add the notices of chats that would have nothing else left
+     * @param aliases those of a person whose links are to be deleted with the items
+     */
+    public record Create(
+            Owner owner,
+            ZoneId zone,
+            List<SelectedItem> items,
+            Preview preview,
+            boolean withNotices,
+            List<String> aliases)
             implements BusMessage {}
 
     /** Names a selection. */
