@@ -36,6 +36,10 @@ export interface Row {
   records?: number
   /** Whether it has none of the words, but a similar meaning. */
   isGuess?: boolean
+  /** Whether only its meaning or its picture matches. */
+  isByMeaning?: boolean
+  /** The items that selecting it takes. Places, trips and notes of the timeline are none. */
+  itemIds?: string[] | undefined
 }
 
 /** The preview of one kind. `count` includes results that are not loaded. */
@@ -129,6 +133,8 @@ export function rowOf(hit: Hit, life: Life | null | undefined): Row {
     detail: [hit.cancelled && w.people.cancelled, hit.payment && describeAmount(hit.payment), hit.order && describeOrder(hit.order), person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     ...findDocument(hit),
     isGuess: hit.match === 'meaning',
+    isByMeaning: hit.match === 'meaning',
+    itemIds: hit.source === 'lake' ? undefined : [hit.id],
     reason: reason === undefined ? undefined : unmarked(reason),
     snippet: nearFirstSpan({ text: isDerivedPlace && !hit.highlights.length ? withTownNames(hit.snippet) : hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
   }
@@ -140,7 +146,10 @@ export function mergeRows(local: Row[], hits: Hit[], life?: Life | null): Row[] 
   for (const row of hits.map((hit) => rowOf(hit, life))) {
     const first = rows.get(row.key)
     if (!first) rows.set(row.key, row)
-    else if (first.id) first.records = (first.records ?? 1) + 1
+    else if (first.id) {
+      first.records = (first.records ?? 1) + 1
+      first.itemIds?.push(...(row.itemIds ?? []))
+    }
   }
   return [...rows.values()]
 }

@@ -7,6 +7,7 @@
   import SearchAnswer from '../answers/SearchAnswer.svelte'
   import { immichStatus } from '../api/immich'
   import { searchRecord } from '../api/search'
+  import type { SelectionRequest } from '../api/selections'
   import AskPanel from '../ask/AskPanel.svelte'
   import { conversation } from '../ask/conversation.svelte'
   import TopPlays from '../listening/TopPlays.svelte'
@@ -35,6 +36,9 @@
   import RecordDialog from '../search/RecordDialog.svelte'
   import Results from '../search/Results.svelte'
   import WhenColumn from '../search/WhenColumn.svelte'
+  import { ResultTicks } from '../selection/result-ticks.svelte'
+  import ResultsBar from '../selection/ResultsBar.svelte'
+  import SelectionDialog from '../selection/SelectionDialog.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
   import { Polled } from '../state/polled.svelte'
@@ -111,6 +115,15 @@
   /** A town can have thousands of places, so the browser's rows are paged too. */
   let localLimit = $derived(key ? LOCAL_PAGE_SIZE : 0)
   const hasMoreLocal = $derived(localLimit < local.rows.length)
+  const list = $derived(isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined)
+  const shown = $derived(list ?? groups.flatMap((group) => group.rows))
+
+  const ticks = new ResultTicks()
+  let selecting = $state.raw<{ request: SelectionRequest }>()
+  $effect(() => {
+    void key
+    untrack(() => ticks.end())
+  })
 
   const years = $derived(marksByYear(local.days, outcome?.when?.days ?? [], lake.life?.all))
   const days = $derived.by(() => {
@@ -206,7 +219,8 @@
         <div>
           {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
           {#if kindFilters.length}{@render immichRow()}{/if}
-          <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} {photoNote} />
+          {#if request && shown.some((row) => row.itemIds)}<ResultsBar {ticks} {shown} search={request} onpreview={(chosen) => (selecting = { request: chosen })} />{/if}
+          <Results {groups} {list} {stale} {photoNote} ticks={ticks.isActive ? ticks : undefined} />
           {#if !total && !stale && isLimitedToPhotos}{@render photoNote([])}{/if}
           {#if isList && (hasMoreLocal || response?.next)}
             <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
@@ -221,6 +235,7 @@
     {/if}
   {/if}
 </div>
+{#if selecting}<SelectionDialog source={selecting} ondone={() => ticks.end()} onclose={() => (selecting = undefined)} />{/if}
 {#if options.record}
   {#key options.record}
     <RecordDialog id={options.record} date={records.find(({ id }) => id === options.record)?.date ?? undefined} onclose={() => router.update({ ...withOptions(router.route, { record: undefined }), quote: undefined })} />

@@ -16,9 +16,11 @@
     isConversation?: boolean
     /** What it consists of, such as "12 messages". */
     contents?: string
+    /** Offers to select everything about the person whose card it is. */
+    onselectall?: (() => void) | undefined
   }
   /** Shows which files contain an item, and deletes it after confirmation. */
-  let { ids, title, ondone, onclose, isSelection = false, isConversation = false, contents = '' }: Props = $props()
+  let { ids, title, ondone, onclose, isSelection = false, isConversation = false, contents = '', onselectall }: Props = $props()
 
   const titleId = $props.id()
   let dialog: HTMLDialogElement
@@ -43,6 +45,11 @@
     request(true).then((outcome) => asked === choice && (preview = { choice, outcome }), (e: unknown) => (error = errorText(e)))
   })
 
+  function selectAll() {
+    onselectall?.()
+    onclose()
+  }
+
   async function confirm() {
     const [done, close] = [ondone, onclose]
     busy = true
@@ -60,6 +67,7 @@
   <div class="body">
     {#if contents}<p><b>{contents}</b></p>{/if}
     {#if preview}<p>{isSeveral ? texts.effect : single.effect}</p>{/if}
+    {#if onselectall}<p><button class="link" onclick={selectAll} data-testid="select-instead">{w.selection.instead}</button></p>{/if}
     {#if attached.deleted + attached.kept}
       <label><input type="checkbox" bind:checked={attachments} disabled={busy} data-testid="with-attachments" />{w.items.attachments(attached.deleted + attached.kept)}</label>
     {/if}

@@ -16,9 +16,11 @@
     isConversation?: boolean
     /** What it consists of, such as "12 messages". */
     contents?: string
+    /** Offers to select everything about the person whose card it is. */
+    onselectall?: (() => void) | undefined
   }
   /** The buttons that hide or delete an item. */
-  let { ids, title, ondone, iconsOnly = false, isSelection = false, isConversation = false, contents = '' }: Props = $props()
+  let { ids, title, ondone, iconsOnly = false, isSelection = false, isConversation = false, contents = '', onselectall }: Props = $props()
 
   /** The item that the dialog is open for, even if the page moves on to another. */
   let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
@@ -40,4 +42,4 @@
 <button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={names.delete} title={isConversation ? names.delete : w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-{subject}">
   <Trash size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.delete}{/if}
 </button>
-{#if deleting}<DeleteItemDialog {...deleting} {isSelection} {isConversation} {contents} {ondone} onclose={() => (deleting = undefined)} />{/if}
+{#if deleting}<DeleteItemDialog {...deleting} {isSelection} {isConversation} {contents} {ondone} {onselectall} onclose={() => (deleting = undefined)} />{/if}

@@ -2,11 +2,13 @@
   import ArrowLeft from '@lucide/svelte/icons/arrow-left'
   import { ApiError } from '../api/http'
   import * as api from '../api/people'
+  import type { SelectionRequest } from '../api/selections'
   import { displayName, isContactId, linkEdit, ME, withoutSource } from '../logic/people'
   import { formatRoute, type Route } from '../logic/url'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import ItemActions from '../parts/ItemActions.svelte'
+  import SelectionDialog from '../selection/SelectionDialog.svelte'
   import { correct } from '../state/corrections.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
@@ -44,7 +46,11 @@
   const name = $derived(isMe ? w.chats.you : person ? displayName(person, person.address) : w.pages.people)
   const otherNames = $derived([...new Set(person?.cards.map((card) => card.name))].filter((other) => other && other !== name))
   let isMerging = $state(false)
+  /** It outlasts the person, who is gone before the dialog has said what remains. */
+  let selecting = $state.raw<{ source: { request: SelectionRequest }; name: string }>()
 
+  const selectAll = () => (selecting = { source: { request: { person: person?.id ?? id } }, name })
+  const leave = () => router.updateOn('people', { ...back, id: undefined })
   const has = (...kinds: string[]) => person?.kinds.some(({ kind }) => kinds.includes(kind))
   const dayText = (time: string) => longDay(today(Date.parse(time)))
   const focus = (heading: HTMLElement) => heading.focus({ preventScroll: true })
@@ -56,7 +62,7 @@
     {#if person?.cards.length}
       <span class="card-actions" role="group" aria-label={w.people.card}>
         <span class="small">{w.people.card}:</span>
-        <ItemActions ids={isContactId(person.id) ? [person.id] : person.contacts.map((contact) => contact.id)} title={person.cards[0]?.name || name} ondone={() => router.updateOn('people', { ...back, id: undefined })} />
+        <ItemActions ids={isContactId(person.id) ? [person.id] : person.contacts.map((contact) => contact.id)} title={person.cards[0]?.name || name} ondone={leave} onselectall={isMe ? undefined : selectAll} />
       </span>
     {/if}
   </div>
@@ -97,12 +103,14 @@
           </p>
         </Aliases>
         {#if has('chat', 'call')}<PersonChats id={person.id} />{/if}
+        <p><button class="button" onclick={selectAll} data-testid="select-person">{w.selection.person}</button></p>
       </div>
       {#if person.records}<PersonRecords {person} pages={records} />{/if}
     </div>
     {#if isMerging}<MergeDialog id={person.id} {name} onclose={() => (isMerging = false)} />{/if}
   {/if}
 </div>
+{#if selecting}<SelectionDialog {...selecting} ondone={leave} onclose={() => (selecting = undefined)} />{/if}
 
 <style>
   .above {

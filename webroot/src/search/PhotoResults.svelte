@@ -8,12 +8,14 @@
   import { listOf } from '../photos/lists.svelte'
   import Tile from '../photos/Tile.svelte'
   import { viewer } from '../photos/viewer.svelte'
+  import type { ResultTicks } from '../selection/result-ticks.svelte'
+  import ResultTick from '../selection/ResultTick.svelte'
   import { lake } from '../state/lake.svelte'
   import { serverSearch } from '../state/search.svelte'
   import { w } from '../words'
 
   /** Photos as in the gallery. The viewer pages through them in the order of the results. */
-  let { rows }: { rows: Row[] } = $props()
+  let { rows, ticks }: { rows: Row[]; ticks?: ResultTicks | undefined } = $props()
 
   const GAP = 4
   const PHONE = 500
@@ -63,7 +65,8 @@
 </script>
 
 <ul bind:clientWidth={width} style:height="{height}px" aria-busy={loadedRows !== rows} data-testid="photo-results">
-  {#each rows as { key, id = '', title, detail, snippet, isGuess }, i (key)}
+  {#each rows as row, i (row.key)}
+    {@const { key, id = '', title, detail, snippet, isGuess } = row}
     {@const box = boxes[i]}
     {@const photo = photos[i]}
     {#if box && photo}
@@ -71,6 +74,7 @@
         <Tile {photo} fileId={id} label="{title.text}, {detail}" title={[detail, snippet?.text].filter(Boolean).join('\n')} onloadcapture={(e) => measure(photo, e.target as HTMLImageElement)} onfocus={() => (serverSearch.selected = key)} onclick={() => open(id, i)}>
           {#if isGuess}<span class="guess" data-testid="guess">{w.search.photos.guess}</span>{/if}
         </Tile>
+        {#if ticks}<div class="tick"><ResultTick {row} {ticks} /></div>{/if}
       </li>
     {/if}
   {/each}
@@ -86,6 +90,13 @@
     position: absolute;
     border-radius: 4px;
     scroll-margin: var(--s40);
+  }
+
+  .tick {
+    position: absolute;
+    z-index: 1;
+    top: 0;
+    left: 0;
   }
 
   .guess {

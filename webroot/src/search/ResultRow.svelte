@@ -6,6 +6,8 @@
   import { formatRoute } from '../logic/url'
   import Tile from '../photos/Tile.svelte'
   import { viewer } from '../photos/viewer.svelte'
+  import type { ResultTicks } from '../selection/result-ticks.svelte'
+  import ResultTick from '../selection/ResultTick.svelte'
   import { w } from '../words'
   import Highlight from './Highlight.svelte'
 
@@ -15,15 +17,17 @@
     selected: boolean
     /** Whether the row names its kind, because no heading does. */
     showKind: boolean
+    ticks?: ResultTicks | undefined
     onselect?: () => void
   }
   /** One result: what it is, and why it was found. */
-  let { row, href, selected, showKind, onselect }: Props = $props()
+  let { row, href, selected, showKind, ticks, onselect }: Props = $props()
 
   const detail = $derived([showKind && kindLabel(row.kind), row.detail, row.records && w.search.records(row.records)].filter(Boolean).join(' · '))
 </script>
 
 <li class:selected>
+  {#if ticks}<ResultTick {row} {ticks} />{/if}
   {#if row.kind === 'media' && row.id}
     {@const { id } = row}
     <span class="photo"><Tile photo={{ id, title: row.title.text }} fileId={id} onclick={() => viewer.link(id)} /></span>

@@ -3,6 +3,7 @@
   import { withOptions } from '../logic/search-route'
   import { type Group, kindTitle, recordsOf, type Row } from '../logic/search-rows'
   import { formatRoute, type Route } from '../logic/url'
+  import type { ResultTicks } from '../selection/result-ticks.svelte'
   import { router } from '../state/router.svelte'
   import { serverSearch } from '../state/search.svelte'
   import { w } from '../words'
@@ -17,9 +18,11 @@
     stale: boolean
     /** Shown above a grid of photos. */
     photoNote: Snippet<[Row[]]>
+    /** Present while the results have check boxes. */
+    ticks: ResultTicks | undefined
   }
   /** The results. The arrow keys select one, and Enter opens it. */
-  let { groups, list, stale, photoNote }: Props = $props()
+  let { groups, list, stale, photoNote, ticks }: Props = $props()
 
   let root: HTMLElement
   let announcement = $state('')
@@ -60,11 +63,11 @@
 
 {#snippet rows(all: Row[], showKind: boolean)}
   {#if arePhotos(all)}
-    <div>{@render photoNote(all)}<PhotoResults rows={all} /></div>
+    <div>{@render photoNote(all)}<PhotoResults rows={all} {ticks} /></div>
   {:else}
     <ul>
       {#each all as row (row.key)}
-        <ResultRow {row} href={formatRoute(routeOf(row))} selected={row === selected} {showKind} onselect={() => (serverSearch.selected = row.key)} />
+        <ResultRow {row} href={formatRoute(routeOf(row))} selected={row === selected} {showKind} {ticks} onselect={() => (serverSearch.selected = row.key)} />
       {/each}
     </ul>
   {/if}

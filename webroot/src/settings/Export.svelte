@@ -1,15 +1,15 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
-  import { createExportLink, type ExportProgress, findExport, loadExport } from '../api/exports'
+  import { type ExportProgress, loadExport } from '../api/exports'
   import { errorText } from '../api/http'
   import { EXPORTS, type Export, exportQuery, type Format, hasFiles, isList, shareDone } from '../logic/exports'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
-  import { download, saveAs } from './saveFile'
+  import { saveAs } from './saveFile'
+  import { describeEnd, streamExport } from './streamExport'
 
   /** Asks what to export and in which format, and shows the progress of the download. `trip` is a day of the only trip to export. */
   let { open = $bindable(), trip = '' }: { open: boolean; trip?: string } = $props()
-  const POLL_MILLISECONDS = 400
   const LAST_DAY = '9998-12-31'
   const s = w.settings
   let dialog: HTMLDialogElement | null
@@ -38,22 +38,6 @@
     open = false
   }
 
-  /** The browser writes the file itself, so it continues when the dialog is closed. */
-  async function stream(query: string, signal: AbortSignal): Promise<ExportProgress> {
-    const link = await createExportLink(query)
-    download(link.url)
-    while (!progress || progress.status === 'running') {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS))
-      progress = (await findExport(link.id, signal)) ?? progress
-    }
-    return progress
-  }
-
-  function describeEnd({ status, problem, omittedFiles }: ExportProgress): string {
-    if (status === 'done') return omittedFiles > 0 ? s.exportOmitted(omittedFiles) : ''
-    return status === 'failed' ? `${s.exportFailed} ${problem ?? ''}` : s.exportCancelled
-  }
-
   async function save(e: SubmitEvent) {
     e.preventDefault()
     const abort = new AbortController()
@@ -63,7 +47,7 @@
     message = ''
     try {
       if (isList(what)) saveAs(`${s.exports[what]}${trip && ` ${trip}`}.${format}`, await loadExport(query, abort.signal))
-      else message = describeEnd(await stream(query, abort.signal))
+      else message = describeEnd(await streamExport(query, abort.signal, (latest) => (progress = latest)))
       if (!message) {
         toasts.info(s.exportDone)
         close()

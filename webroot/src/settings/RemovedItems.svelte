@@ -3,6 +3,7 @@
   import { dateTime } from '../words/format'
   import { kindLabel } from '../logic/search-rows'
   import DeleteItemDialog from '../parts/DeleteItemDialog.svelte'
+  import SelectionList from '../selection/SelectionList.svelte'
   import { lake } from '../state/lake.svelte'
   import { restore } from '../state/removal'
   import { w } from '../words'
@@ -26,6 +27,7 @@
   })
 </script>
 
+<SelectionList />
 <Section title={w.items.title} {items} few={Infinity} none={w.items.none}>
   {#snippet row(item)}
     {@const kind = item.conversation ? w.items.conversation.kind : kindLabel(item.kind)}

@@ -20,6 +20,7 @@ import { connections } from './de-connections'
 import { importFindings } from './de-import-findings'
 import { immich } from './de-immich'
 import { items } from './de-items'
+import { selection } from './de-selection'
 import { bookings } from './de-bookings'
 import { payments } from './de-payments'
 import { people } from './de-people'
@@ -415,6 +416,7 @@ export const de: Words = {
   listening,
   people,
   items,
+  selection,
   connections,
   importFindings,
   immich,

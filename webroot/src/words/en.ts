@@ -20,6 +20,7 @@ import { connections } from './en-connections'
 import { importFindings } from './en-import-findings'
 import { immich } from './en-immich'
 import { items } from './en-items'
+import { selection } from './en-selection'
 import { bookings } from './en-bookings'
 import { payments } from './en-payments'
 import { people } from './en-people'
@@ -412,6 +413,7 @@ export const en = {
   listening,
   people,
   items,
+  selection,
   connections,
   importFindings,
   immich,

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { errorText } from '../api/http'
+  import { type DeletionChoices, listSelectionFiles, type Selection, type SelectionFile } from '../api/selections'
+  import { w } from '../words'
+  import { bytes, fileName } from '../words/format'
+
+  interface Props {
+    selection: Selection
+    /** The files that still contain the items, if they have just been deleted. */
+    remaining?: SelectionFile[] | undefined
+    onconfirm: (choices: DeletionChoices) => void
+    onback: () => void
+  }
+  /** Shows which files contain a selection, and asks whether to delete it. */
+  let { selection, remaining, onconfirm, onback }: Props = $props()
+
+  const s = w.selection
+  let found = $state.raw<SelectionFile[] | undefined>()
+  let error = $state('')
+  let drops = $state(false)
+  let attachments = $state(true)
+  const files = $derived(remaining ?? found)
+  const hasUploads = $derived(files?.some(({ action }) => action === 'keep'))
+
+  $effect(() => {
+    if (!remaining) listSelectionFiles(selection.id).then((listed) => (found = listed), (e: unknown) => (error = errorText(e)))
+  })
+</script>
+
+{#if !remaining}
+  <p>{w.items.several.effect} {selection.includes.links ? s.links : ''}</p>
+  {#if selection.includes.attachments}
+    <label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.attachments(selection.includes.attachments)}</label>
+  {/if}
+{/if}
+<div class="files" aria-live="polite" data-testid="selection-files">
+  {#if error}<p class="wrong">{error}</p>{:else if !files}<p class="dim">{w.items.several.checking}</p>{/if}
+  {#each files ?? [] as file, i (i)}
+    <p>
+      <b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />
+      {file.action === 'external' || remaining ? w.items.several.files[file.action] : file.action === 'keep-folder' ? s.files.folder : drops ? `${w.items.several.files.remove} ${w.settings.deletion.lost}` : s.files.upload}
+    </p>
+  {/each}
+</div>
+{#if hasUploads}<label><input type="checkbox" bind:checked={drops} data-testid="drop-originals" />{w.items.drop}</label>{/if}
+<div class="actions">
+  <button class="button" onclick={onback}>{remaining ? w.close : s.back}</button>
+  {#if !remaining || hasUploads}
+    <button class="button danger" disabled={!files || (remaining && !drops)} onclick={() => onconfirm({ originals: drops ? 'drop' : 'auto', attachments: attachments && !remaining })} data-testid="confirm">{w.items.confirm}</button>
+  {/if}
+</div>
+
+<style>
+  .files {
+    display: grid;
+    gap: var(--s12);
+  }
+</style>

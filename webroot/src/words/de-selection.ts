@@ -1,0 +1,55 @@
+import type { selection as en } from './en-selection'
+import { count } from './format'
+
+const pick = (n: number, one: string, many: string) => `${count(n)} ${n === 1 ? one : many}`
+const items = (n: number) => pick(n, 'Eintrag', 'Einträge')
+const ofItems = (done: number, total: number) => `${count(done)} von ${pick(total, 'Eintrag', 'Einträgen')}`
+
+export const selection: typeof en = {
+  all: 'Alle Treffer',
+  ticked: (n) => `${count(n)} ausgewählt`,
+  continue: 'Weiter…',
+  person: 'Alles ausblenden, exportieren oder löschen…',
+  instead: 'Auch die Einträge dieser Person ausblenden oder löschen…',
+  counting: 'Wird gezählt…',
+  title: (n) => (n ? `${items(n)} ausgewählt` : 'Nichts ist ausgewählt'),
+  titleAbout: (n, name) => `${items(n)} mit ${name}`,
+  includes: {
+    partial: (n) => `${count(n)} davon ${n === 1 ? 'enthält' : 'enthalten'} nur einige der Wörter oder eine ähnliche Schreibweise.`,
+    meaning: (n) => `${count(n)} davon ${n === 1 ? 'hat' : 'haben'} nur eine ähnliche Bedeutung.`,
+    notices: (n) => `Darunter ${n === 1 ? 'ist' : 'sind'} ${pick(n, 'Hinweis', 'Hinweise')} aus Chats, von denen sonst nichts bliebe.`,
+    attachments: (n) => `Die Nachrichten haben ${pick(n, 'Anhang', 'Anhänge')}. Anhänge lassen sich mit exportieren oder löschen, bleiben beim Ausblenden aber sichtbar.`,
+  },
+  withShared: (n) => `${items(n)} mit weiteren Personen einschließen`,
+  withPartial: 'Treffer mit nur einigen der Wörter einschließen',
+  stays: {
+    title: 'Was bleibt',
+    messages: (n, conversations) => `${pick(n, 'andere Nachricht', 'andere Nachrichten')} in ${pick(conversations, 'Unterhaltung', 'Unterhaltungen')}`,
+    shared: (n) => `${items(n)} mit weiteren Personen`,
+    partial: (n) => `${count(n)} Treffer mit nur einigen der Wörter oder ähnlicher Schreibweise`,
+    meaning: (n) => `${count(n)} Treffer mit nur ähnlicher Bedeutung. Wähle solche Treffer einzeln aus.`,
+    mentions: (n) => pick(n, 'anderer Eintrag, der den Namen nennt', 'andere Einträge, die den Namen nennen'),
+    derived: (n) => `${pick(n, 'Ort, Reise oder Notiz', 'Orte, Reisen und Notizen')} der Zeitleiste`,
+  },
+  indexing: 'Die Suche holt noch auf, daher können die neuesten Einträge fehlen.',
+  export: 'Exportieren…',
+  originalsText: 'Die Dateien der ausgewählten Fotos, Videos, Dokumente, E-Mails und Anhänge. Passwörter darin sind nicht maskiert.',
+  back: 'Zurück',
+  question: (n) => `${items(n)} endgültig löschen?`,
+  links: 'Deine Verknüpfungen mit dieser Person werden ebenfalls gelöscht.',
+  files: {
+    upload: 'Dieser Upload enthält einige davon. Er bleibt, wenn er auch andere Daten hat.',
+    folder: 'Dieser hochgeladene Ordner enthält einige davon. Nur seine gelöschten Fotos werden entfernt.',
+  },
+  verbs: { hide: 'Ausgeblendet', delete: 'Gelöscht', restore: 'Wiederhergestellt' },
+  progress: {
+    running: (verb, done, total) => `${verb}: bisher ${ofItems(done, total)}`,
+    done: (verb, _done, total) => `${verb}: ${items(total)}.`,
+    stopped: (verb, done, total) => `Angehalten. ${verb}: ${ofItems(done, total)}.`,
+    failed: (verb, done, total) => `${verb}: ${ofItems(done, total)}.`,
+  },
+  missing: (n) => `${count(n)} davon ${n === 1 ? 'war' : 'waren'} nicht mehr im Lake.`,
+  continues: 'Das läuft weiter, wenn du die Seite schließt. Du findest es in den Einstellungen unter „Deine Daten“.',
+  stop: 'Anhalten',
+  listTitle: 'Auswahlen',
+}

@@ -1,0 +1,54 @@
+import { count } from './format'
+
+const pick = (n: number, one: string, many: string) => `${count(n)} ${n === 1 ? one : many}`
+const items = (n: number) => pick(n, 'item', 'items')
+
+/** Selecting many items, and acting on them. */
+export const selection = {
+  all: 'All results',
+  ticked: (n: number) => `${count(n)} selected`,
+  continue: 'Continue…',
+  person: 'Hide, export or delete all records…',
+  instead: 'Hide or delete this person’s records too…',
+  counting: 'Counting…',
+  title: (n: number) => (n ? `${items(n)} selected` : 'Nothing is selected'),
+  titleAbout: (n: number, name: string) => `${items(n)} with ${name}`,
+  includes: {
+    partial: (n: number) => `${count(n)} of them ${n === 1 ? 'has' : 'have'} only some of the words, or a similar spelling.`,
+    meaning: (n: number) => `${count(n)} of them ${n === 1 ? 'is' : 'are'} only similar in meaning.`,
+    notices: (n: number) => `This includes ${pick(n, 'notice', 'notices')} of chats that would have nothing else left.`,
+    attachments: (n: number) => `The messages have ${pick(n, 'attachment', 'attachments')}. Attachments can be exported or deleted with them, but hiding leaves them visible.`,
+  },
+  withShared: (n: number) => `Include ${pick(n, 'record that also has', 'records that also have')} other people`,
+  withPartial: 'Include results with only some of the words',
+  stays: {
+    title: 'What stays',
+    messages: (n: number, conversations: number) => `${pick(n, 'other message', 'other messages')} in ${pick(conversations, 'conversation', 'conversations')}`,
+    shared: (n: number) => `${pick(n, 'record', 'records')} with other people too`,
+    partial: (n: number) => `${pick(n, 'result', 'results')} with only some of the words, or a similar spelling`,
+    meaning: (n: number) => `${pick(n, 'result that is', 'results that are')} only similar in meaning. Tick each that you want.`,
+    mentions: (n: number) => `${pick(n, 'other record that mentions', 'other records that mention')} the name`,
+    derived: (n: number) => `${pick(n, 'place, trip or note', 'places, trips and notes')} of the timeline`,
+  },
+  indexing: 'Search is still catching up, so the latest records may be missing.',
+  export: 'Export…',
+  originalsText: 'The files of the selected photos, videos, documents, emails and attachments. Passwords in them are not masked.',
+  back: 'Back',
+  question: (n: number) => `Delete ${items(n)} permanently?`,
+  links: 'The links that you made to this person are deleted too.',
+  files: {
+    upload: 'This upload contains some of them. It is kept if it also has other data.',
+    folder: 'This uploaded folder contains some of them. Only its deleted photos are removed.',
+  },
+  verbs: { hide: 'Hidden', delete: 'Deleted', restore: 'Restored' },
+  progress: {
+    running: (verb: string, done: number, total: number) => `${verb} so far: ${count(done)} of ${items(total)}`,
+    done: (verb: string, _done: number, total: number) => `${verb}: ${items(total)}.`,
+    stopped: (verb: string, done: number, total: number) => `Stopped. ${verb}: ${count(done)} of ${items(total)}.`,
+    failed: (verb: string, done: number, total: number) => `${verb}: ${count(done)} of ${items(total)}.`,
+  },
+  missing: (n: number) => `${count(n)} of them ${n === 1 ? 'was' : 'were'} no longer in the lake.`,
+  continues: 'This continues if you close the page. Settings shows it under Your data.',
+  stop: 'Stop',
+  listTitle: 'Selections',
+}
