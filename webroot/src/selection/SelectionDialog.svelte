@@ -91,7 +91,7 @@
       {@const id = isCurrent && selection?.total ? selection.id : ''}
       {#if selection}<SelectionPreview {selection} bind:exceptKinds bind:partial bind:shared />{/if}
       {#if error}<p class="wrong" role="alert">{error}</p>{/if}
-      <div class="actions">
+      <div class="actions four">
         <button class="button" onclick={() => dialog?.close()}>{w.cancel}</button>
         <button class="button" disabled={!id} onclick={() => show('export')} data-testid="export-selection">{s.export}</button>
         <button class="button" disabled={!id} title={w.items.hideHint} onclick={() => run(id, 'hide')} data-testid="hide-selection">{w.items.hide}</button>
@@ -147,5 +147,11 @@
   .body :global(.actions) {
     flex-wrap: wrap;
     justify-content: flex-end;
+  }
+
+  @media (max-width: 500px) {
+    .four > .button {
+      flex: 1 1 40%;
+    }
   }
 </style>
