@@ -135,6 +135,8 @@
 
 {#if invitation.code || invitation.token}
   <InvitationPage />
+{:else if lake.status === 'signed-out' && lake.refusal === 'second-factor-required'}
+  {#await import('./second-factor/RequiredPage.svelte') then { default: RequiredPage }}<RequiredPage />{/await}
 {:else if lake.status === 'signed-out'}
   <SignInPage />
 {:else}

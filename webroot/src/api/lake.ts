@@ -20,9 +20,9 @@ interface Period {
 
 export const session = () => getJson<Session>('/api/session')
 
-/** Opens a session with the access token, or with the code of a printed link, and keeps its secret. Returns a member's new access token. */
-export async function signIn(token: string): Promise<string | undefined> {
-  const opened = (await (await postJson('/api/session', { token })).json()) as ResponseOf<'/api/session', 'post'>
+/** Opens a session with the access token, or with the code of a printed link, and keeps its secret. An invitation may need the `code` of a second factor. Returns a member's new access token. */
+export async function signIn(token: string, code?: string): Promise<string | undefined> {
+  const opened = (await (await postJson('/api/session', { token, code })).json()) as ResponseOf<'/api/session', 'post'>
   secret.keep(opened.secret)
   return opened.token
 }

@@ -11,8 +11,8 @@ const PATIENCE = 2000
 /** Whether any account has a password. False if the lake does not say so soon. */
 export const arePasswordsInUse = (): Promise<boolean> => getJson<ResponseOf<typeof SIGN_IN>>(SIGN_IN, AbortSignal.timeout(PATIENCE)).then(({ inUse }) => inUse, () => false)
 
-export async function signInWithPassword(name: string, password: string): Promise<void> {
-  secret.keep(((await (await postJson(SIGN_IN, { name, password })).json()) as ResponseOf<typeof SIGN_IN, 'post'>).secret)
+export async function signInWithPassword(name: string, password: string, code?: string): Promise<void> {
+  secret.keep(((await (await postJson(SIGN_IN, { name, password, code })).json()) as ResponseOf<typeof SIGN_IN, 'post'>).secret)
 }
 
 export const passwordStatus = (): Promise<PasswordStatus> => getJson(PATH)

@@ -8,6 +8,7 @@
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
   import DeleteAccountDialog from '../parts/DeleteAccountDialog.svelte'
+  import Requirement from '../second-factor/Requirement.svelte'
   import HomeFields from '../settings/HomeFields.svelte'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
@@ -148,6 +149,10 @@
       {#if accounts.latest?.length === 1 && !lake.session?.open && !coordinator}<p class="dim">{s.none}</p>{/if}
     </div>
     <aside>
+      {#if lake.session && !lake.session.open}
+        <h2>{s.secondFactor.title}</h2>
+        <Requirement />
+      {/if}
       <h2>{s.seesTitle}</h2>
       <p class="dim">{s.sees}</p>
       <h2>{s.actionsTitle}</h2>

@@ -7,6 +7,8 @@
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
   import PasswordForm from '../password/PasswordForm.svelte'
+  import CodeField from '../second-factor/CodeField.svelte'
+  import { findCodeError, isCodeNeeded } from '../second-factor/errors'
   import { invitation } from '../state/invitation.svelte'
   import { w } from '../words'
 
@@ -14,6 +16,8 @@
   const s = w.accounts.invitation
   let signedInAs = $state('')
   let error = $state('')
+  /** Undefined until the lake has asked for the code of a second factor. */
+  let secondFactor = $state<string | undefined>()
   let isInvalid = $state(false)
   let busy = $state(false)
   let password = $state.raw<PasswordStatus | undefined>()
@@ -31,16 +35,18 @@
     if (secret.value) api.session().then(({ account }) => (signedInAs = account.name), () => {})
   })
 
-  async function accept() {
+  async function accept(event: Event) {
+    event.preventDefault()
     if (busy) return
     busy = true
     try {
-      await invitation.accept()
+      await invitation.accept(secondFactor)
       error = ''
     } catch (e) {
       const code = e instanceof ApiError ? e.code : undefined
       isInvalid = code === 'token-unknown'
-      error = isInvalid ? s.invalid : code === 'account-disabled' ? w.accounts.isDisabled : errorText(e)
+      if (isCodeNeeded(e)) secondFactor = ''
+      else error = isInvalid ? s.invalid : code === 'account-disabled' ? w.accounts.isDisabled : (findCodeError(e) ?? errorText(e))
     }
     busy = false
   }
@@ -82,6 +88,7 @@
     <p class="lead dim">{s.text} {w.accounts.privacy}</p>
     {#if invitation.isRedirected && !isInvalid}<p role="status">{w.accounts.invitationRedirected}</p>{/if}
     {#if signedInAs && !isInvalid}<p role="status">{s.signedIn(signedInAs)}</p>{/if}
+    {#if secondFactor !== undefined && !isInvalid}<form method="post" onsubmit={accept}><CodeField bind:value={secondFactor} takesFocus /></form>{/if}
     {#if error}<p class="wrong" role="alert">{error}</p>{/if}
     <p class="actions">
       {#if !isInvalid}<button class="button primary" onclick={accept}>{s.accept}</button>{/if}
@@ -91,6 +98,12 @@
 </main>
 
 <style>
+  form {
+    display: grid;
+    gap: var(--s8);
+    max-width: 360px;
+  }
+
   h1 {
     outline: none;
   }

@@ -15,6 +15,7 @@
   import Rich from '../parts/Rich.svelte'
   import StatusText from '../parts/StatusText.svelte'
   import PasswordSettings from '../password/PasswordSettings.svelte'
+  import SecondFactorSettings from '../second-factor/SecondFactorSettings.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
@@ -167,7 +168,11 @@
         {#if lake.session && !lake.isOwner}
           <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
         {/if}
-        {#if lake.session && !lake.session.open}<PasswordSettings onchange={() => load().catch((e: unknown) => lake.report(e))} />{/if}
+        {#if lake.session && !lake.session.open}
+          {@const onchange = () => load().catch((e: unknown) => lake.report(e))}
+          <PasswordSettings {onchange} />
+          <SecondFactorSettings {onchange} />
+        {/if}
         <OidcSettings />
         <Section title={s.browsers}>
           {#if lake.session?.open}<p class="line">{s.open}</p>

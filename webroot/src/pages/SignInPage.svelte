@@ -12,6 +12,8 @@
   import Rich from '../parts/Rich.svelte'
   import Ribbon from '../parts/Ribbon.svelte'
   import { describePasswordError } from '../password/errors'
+  import CodeField from '../second-factor/CodeField.svelte'
+  import { findCodeError, isCodeNeeded } from '../second-factor/errors'
   import { invitation } from '../state/invitation.svelte'
   import { lake } from '../state/lake.svelte'
   import { relocation } from '../state/relocation.svelte'
@@ -31,7 +33,9 @@
   let token = $state('')
   let name = $state('')
   let password = $state('')
-  let error = $state(lake.isDisabled ? w.accounts.isDisabled : '')
+  /** Undefined until the lake has asked for the code of a second factor. */
+  let code = $state<string | undefined>()
+  let error = $state(lake.refusal === 'account-disabled' ? w.accounts.isDisabled : '')
   let busy = $state(false)
   let width = $state(0)
   let life = $state.raw<Life | undefined>()
@@ -46,23 +50,34 @@
     error = ''
   }
 
+  function describeRefusal(failure: unknown): string {
+    if (method === 'password') return describePasswordError(failure)
+    if (!(failure instanceof ApiError && failure.status === 401)) return errorText(failure)
+    return failure.code === 'account-disabled' ? w.accounts.isDisabled : s.wrong
+  }
+
+  function leaveCode() {
+    code = undefined
+    error = password = ''
+  }
+
   async function submit(e: SubmitEvent) {
     e.preventDefault()
     busy = true
     error = ''
     try {
       if (method === 'password') {
-        await signInWithPassword(name, password)
+        await signInWithPassword(name, password, code)
         invitation.needsToken = false
         generations.reset()
-      } else if (!(await invitation.signIn(token.trim()))) return
+      } else if (!(await invitation.signIn(token.trim(), '', code))) return
       await showColours()
       lake.status = 'connecting'
       lake.linkRefused = false
       await lake.connect()
     } catch (failure) {
-      const rejected = failure instanceof ApiError && failure.status === 401
-      error = method === 'password' ? describePasswordError(failure) : !rejected ? errorText(failure) : failure.code === 'account-disabled' ? w.accounts.isDisabled : s.wrong
+      if (isCodeNeeded(failure)) code = ''
+      else error = findCodeError(failure) ?? describeRefusal(failure)
     } finally {
       busy = false
     }
@@ -85,7 +100,12 @@
     {#if movedTo && !invitation.needsToken}
       <p class="lead redirected" data-testid="moved">{w.shards.account.moved(new URL(movedTo).host)} <a class="link" href="{movedTo}/{location.hash}">{w.shards.account.go}</a></p>
     {/if}
-    {#if method === 'password'}
+    {#if code !== undefined}
+      <form class="stacked" method="post" onsubmit={submit}>
+        <CodeField bind:value={code} takesFocus />
+        <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
+      </form>
+    {:else if method === 'password'}
       <form class="stacked" method="post" onsubmit={submit}>
         <label class="field">
           <User size={18} strokeWidth={1.75} aria-hidden="true" />
@@ -107,8 +127,11 @@
       </form>
     {/if}
     {#if error}<p class="wrong" id="token-error" role="alert">{error}</p>{/if}
-    <OidcSignIn />
-    {#if method}
+    {#if code !== undefined}
+      <p class="help"><button class="link" onclick={leaveCode}>{w.cancel}</button></p>
+      <p class="dim help"><Rich text={w.accounts.secondFactor.help(command('second-factor reset'))} /></p>
+    {:else}<OidcSignIn />{/if}
+    {#if method && code === undefined}
       <p class="help"><button class="link" onclick={switchMethod}>{method === 'token' ? p.usePassword : p.useToken}</button></p>
       <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={method === 'token' ? s.help(command('link')) : p.help(command('link'))} /></p>
       {#if method === 'token'}<p class="dim help">{w.accounts.signInHelp}</p>{/if}

@@ -30,12 +30,13 @@ class Invitation {
   /**
    * Signs in with an access token or a one-time code. If the account is on another shard, the browser goes there instead.
    * @param fragment that of the link which had the code; an access token never goes into a URL
+   * @param secondFactor the code that an invitation needs if its account has a second factor
    * @returns false if the browser is leaving
    */
-  async signIn(tokenOrCode: string, fragment = ''): Promise<boolean> {
+  async signIn(tokenOrCode: string, fragment = '', secondFactor?: string): Promise<boolean> {
     let issued: string | undefined
     try {
-      issued = await api.signIn(tokenOrCode)
+      issued = await api.signIn(tokenOrCode, secondFactor)
     } catch (e) {
       if (!(e instanceof ApiError)) throw e
       if (e.code === 'shard-unreachable') throw new ApiError(e.status, w.accounts.shardUnreachable, e.code)
@@ -51,9 +52,9 @@ class Invitation {
   }
 
   /** Signs in with the invitation, unless the browser has to go to another shard for it. */
-  async accept(): Promise<void> {
+  async accept(secondFactor?: string): Promise<void> {
     const code = this.code ?? ''
-    this.isAccepted = await this.signIn(code, location.hash)
+    this.isAccepted = await this.signIn(code, location.hash, secondFactor)
     if (this.isAccepted) sessionStorage.setItem(ACCEPTED_KEY, code)
   }
 

@@ -45,8 +45,8 @@ class Lake {
   staleSince = $state<string | undefined>()
   /** Whether the page was opened with a link that had been used before or was too old. */
   linkRefused = $state(false)
-  /** Whether the session was refused because the administrator has disabled the account. */
-  isDisabled = $state(false)
+  /** The code of the problem with which the session was refused, such as `account-disabled`. */
+  refusal = $state<string | undefined>()
   /** While the code of a link is exchanged for a session. Until then nothing can be asked, not even a tile of the map. */
   entering = $state(codeIn(location.hash) !== undefined)
   /** Grows whenever the data may have changed. Components read it to load again. */
@@ -180,7 +180,7 @@ class Lake {
 
   /** Shows an error to the person: as the sign-in page, the offline banner, or a message. */
   report(e: unknown, retry?: () => void): void {
-    if (e instanceof ApiError && e.status === 401) this.#endSession(e.code === 'account-disabled')
+    if (e instanceof ApiError && e.status === 401) this.#endSession(e.code)
     else if (e instanceof ApiError && e.status === 0) this.online = false
     else if (!(e instanceof DOMException && e.name === 'AbortError')) {
       toasts.error(errorText(e), retry && { label: w.tryAgain, run: retry })
@@ -192,8 +192,8 @@ class Lake {
     this.#endSession()
   }
 
-  #endSession(isDisabled = false): void {
-    this.isDisabled = isDisabled
+  #endSession(refusal?: string): void {
+    this.refusal = refusal
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined

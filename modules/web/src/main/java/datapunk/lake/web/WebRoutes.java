@@ -59,6 +59,7 @@ import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.oidc.OidcRoutes;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
+import datapunk.lake.web.password.PasswordConfirmation;
 import datapunk.lake.web.password.PasswordHasher;
 import datapunk.lake.web.password.PasswordRoutes;
 import datapunk.lake.web.password.PasswordSignIn;
@@ -79,6 +80,7 @@ import datapunk.lake.web.search.PeopleRoutes;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.search.SelectionRoutes;
 import datapunk.lake.web.search.SpendingRoutes;
+import datapunk.lake.web.secondfactor.SecondFactorRoutes;
 import datapunk.lake.web.shards.KnownShards;
 import datapunk.lake.web.shards.MoveRoutes;
 import datapunk.lake.web.shards.PeerRoutes;
@@ -222,6 +224,7 @@ final class WebRoutes {
         exports.add(router);
         session.add(router);
         new PasswordRoutes(bus, hasher, access).add(router);
+        new SecondFactorRoutes(bus, new PasswordConfirmation(bus, hasher), access).add(router);
         oidc.add(router);
         health.add(router);
         devices.add(router);
@@ -281,6 +284,7 @@ final class WebRoutes {
         router.post(SearchRoutes.QUOTES).handler(SignInHandler::admitKeys);
         PeopleRoutes.admitKeys(router);
         SpendingRoutes.admitKeys(router);
+        SecondFactorRoutes.admitForSetUp(router);
         router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);

@@ -178,6 +178,7 @@ paths:
               required: [token]
               properties:
                 token: {type: string, minLength: 1, maxLength: 512, description: 'The access token, or the one-time code from a sign-in link or an invitation.'}
+                code: {type: string, description: 'For the invitation of a member with a second factor, as at `POST /api/session/password`.'}
       responses:
         '200':
           description: Signed in.
@@ -301,6 +302,9 @@ paths:
         An unknown name, an account without a password and a wrong password all get 401 `sign-in-failed`. After too
         many of these from an address or for a name, the response is 429 `rate-limited` with `Retry-After`. While 32
         passwords are waiting to be checked, it is 503 `sign-in-busy`. A member of another shard is forwarded there.
+        If the account has a second factor, the right password without `code` gets 401 `second-factor-needed`. A code
+        is refused with 400 `second-factor-malformed`, 403 `second-factor-wrong` or `second-factor-used`, 409
+        `second-factor-key-missing`, or 429 `second-factor-limited` with `Retry-After`.
       security: []
       requestBody:
         required: true
@@ -313,6 +317,7 @@ paths:
               properties:
                 name: {type: string, description: "The account's name, in any case. The administrator's is `owner`."}
                 password: {type: string, format: password}
+                code: {type: string, description: 'A code from the authenticator app, or a recovery code. Only for an account with a second factor.'}
       responses:
         '200':
           description: Signed in.
@@ -384,6 +389,135 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasswordStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor:
+    get:
+      tags: [session]
+      operationId: showSecondFactor
+      x-access: member
+      summary: Find out whether the account has a second factor.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/setup:
+    post:
+      tags: [session]
+      operationId: beginSecondFactor
+      x-access: member
+      summary: Create a secret for an authenticator app.
+      description: >-
+        It counts only once it is confirmed, and replaces any that is not. An account without a password gets 409
+        `password-needed`, and one with a second factor 409 `second-factor-on`.
+      responses:
+        '200':
+          description: The secret. It is only returned here.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [secret, uri, qr]
+                properties:
+                  secret: {type: string, description: 'In Base32, for TOTP with SHA-1, 6 digits and 30 seconds.'}
+                  uri: {type: string, description: The `otpauth` URI that apps read.}
+                  qr: {type: array, items: {type: string}, description: 'The rows of its QR code, with 1 for a dark module.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/enable:
+    post:
+      tags: [session]
+      operationId: enableSecondFactor
+      x-access: member
+      summary: Confirm the secret, turn the second factor on, and end all other sessions.
+      description: >-
+        Without a secret to confirm, the response is 409 `second-factor-not-begun`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecondFactorConfirmation'}
+      responses:
+        '200':
+          description: The recovery codes. They are only returned here.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryCodes'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/disable:
+    post:
+      tags: [session]
+      operationId: disableSecondFactor
+      x-access: member
+      summary: Turn the second factor off.
+      description: >-
+        Without one, the response is 409 `second-factor-off`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecondFactorConfirmation'}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/recovery-codes:
+    post:
+      tags: [session]
+      operationId: renewRecoveryCodes
+      x-access: member
+      summary: Replace all recovery codes.
+      description: >-
+        Without a second factor, the response is 409 `second-factor-off`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecondFactorConfirmation'}
+      responses:
+        '200':
+          description: The recovery codes. They are only returned here.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryCodes'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/reset:
+    post:
+      tags: [session]
+      operationId: resetSecondFactor
+      x-access: local
+      summary: Remove the second factor without a code. Requires the server's local key, which the `second-factor` command uses.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/second-factor/requirement:
+    put:
+      tags: [session]
+      operationId: requireSecondFactor
+      x-access: owner
+      summary: Set whether the members of this shard must have a second factor.
+      description: >-
+        The session of a member who lacks one then gets 401 `second-factor-required`, except for setting it up, setting
+        a password, linking an identity and signing out. Access tokens and keys keep working.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [required], additionalProperties: false, properties: {required: {type: boolean}}}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
         default: {$ref: '#/components/responses/Problem'}
   /api/sessions:
     get:
@@ -7802,6 +7936,28 @@ components:
         name: {type: string, description: The name with which the account signs in.}
         changed: {type: [string, 'null'], format: date-time, description: When the password was set; null without one.}
         currentNeeded: {type: boolean, description: Whether this caller must send `current` to change the password.}
+    SecondFactor:
+      type: object
+      required: [name, enabled, recoveryCodesLeft, keyMissing, requiredForMembers]
+      properties:
+        name: {type: string, description: The name with which the account signs in.}
+        enabled: {type: [string, 'null'], format: date-time, description: When it was turned on; null without one.}
+        recoveryCodesLeft: {type: integer}
+        keyMissing: {type: boolean, description: 'Whether its secret cannot be decrypted, so that only recovery codes work.'}
+        requiredForMembers: {type: boolean}
+    SecondFactorConfirmation:
+      type: object
+      description: A wrong password gets 403 `password-wrong` and uses up no code. A code is refused as at a sign-in.
+      required: [password, code]
+      additionalProperties: false
+      properties:
+        password: {type: string, format: password, description: The password or the access token.}
+        code: {type: string, description: 'A code from the authenticator app or, once the second factor is on, a recovery code.'}
+    RecoveryCodes:
+      type: object
+      required: [recoveryCodes]
+      properties:
+        recoveryCodes: {type: array, items: {type: string}}
     SignInCode:
       type: object
       examples:

@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.connections.SecondFactorApi;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.StoreApi;
@@ -16,6 +17,7 @@ import io.vertx.core.http.HttpMethod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +72,9 @@ class AccessVerticleTest {
     void aMemberIsRefusedTheOperationsThatNeedTheLocalKey() {
         try (var rig = new WebRig(folder, false, 1000)) {
             rig.bus.answer(ShardsApi.CREATE_KEY, _ -> Future.succeededFuture(new ShardsApi.Document("{}")));
+            var status = Future.succeededFuture(new SecondFactorApi.FactorStatus(Optional.empty(), 0, false, false));
+            rig.bus.answer(SecondFactorApi.RESET, _ -> status);
+            rig.bus.answer(SecondFactorApi.STATUS, _ -> status);
             for (Route route : marked("local")) {
                 assertEquals(
                         "local-key-needed",

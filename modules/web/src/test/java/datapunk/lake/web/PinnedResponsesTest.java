@@ -10,6 +10,7 @@ import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cluster.ClusterApi;
 import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.bus.connections.LlmApi;
+import datapunk.lake.bus.connections.SecondFactorApi;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.FolderApi;
@@ -102,6 +103,7 @@ class PinnedResponsesTest {
             RemovalApi.class,
             SearchApi.class,
             SelectionApi.class,
+            SecondFactorApi.class,
             SessionApi.class,
             SpendingApi.class,
             StatementApi.class,

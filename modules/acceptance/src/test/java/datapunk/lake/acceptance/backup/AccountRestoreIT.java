@@ -251,6 +251,7 @@ class AccountRestoreIT {
         JsonObject key = addKey(anna.member.token(), "Assistant");
         JsonObject phone = addPhone(anna.member.token(), "Phone");
         json(200, members.setPassword(anna.member.token(), "a stolen password"));
+        json(200, members.send(anna.member.token(), "POST", "/api/second-factor/setup", ""));
         stop();
         database.execute(
                 "insert into oidc_identity (shard_key, lookup_hash, issuer, subject, label) values (2, '', '', '', '')");
@@ -272,7 +273,7 @@ class AccountRestoreIT {
 
         assertNull(restored.getString("previous"));
         assertEquals(others, checksums(database, OTHERS));
-        for (String table : List.of("webhook", "account_password", "oidc_identity")) {
+        for (String table : List.of("webhook", "account_password", "oidc_identity", "second_factor")) {
             assertEquals("0", database.queryText("select count(*) from " + table), table);
         }
         start();

@@ -2,7 +2,9 @@ package datapunk.lake.acceptance.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.acceptance.support.AuthenticatorApp;
 import datapunk.lake.testkit.Await;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ final class Account {
     private final HttpClient http;
     private final String url;
     private final Map<String, String> values = new ConcurrentHashMap<>();
+    private volatile Supplier<String> secondFactorCode = () -> "000000";
     private long second = Instant.parse("2020-06-01T00:00:00Z").getEpochSecond();
 
     Account(int number, HttpClient http, String url, String token) {
@@ -67,7 +71,7 @@ final class Account {
             second += 60;
             return Long.toString(second);
         }
-        return get(name);
+        return name.equals("secondFactorCode") ? secondFactorCode.get() : get(name);
     }
 
     /** Sends a request about its own data, which must succeed. */
@@ -80,7 +84,21 @@ final class Account {
     }
 
     Reply send(Request request) {
-        return send(request, BodyPublishers.ofString(request.body().replace(Request.CREDENTIAL, credential(request))));
+        Reply reply =
+                send(request, BodyPublishers.ofString(request.body().replace(Request.CREDENTIAL, credential(request))));
+        if (request.line().startsWith("POST /api/second-factor/") && reply.status() == 200) {
+            keepSecondFactor(reply.json());
+        }
+        return reply;
+    }
+
+    /** The next request needs a code from what this one has returned. */
+    private void keepSecondFactor(JsonObject response) {
+        if (response.containsKey("secret")) {
+            secondFactorCode = new AuthenticatorApp(response.getString("secret"))::readCode;
+        } else if (response.containsKey("recoveryCodes")) {
+            secondFactorCode = () -> response.getJsonArray("recoveryCodes").getString(0);
+        }
     }
 
     Reply send(Request request, BodyPublisher body) {

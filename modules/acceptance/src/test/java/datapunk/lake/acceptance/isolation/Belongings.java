@@ -67,6 +67,7 @@ record Belongings(Account member, TestDatabase database) {
     void add(Path folder, String place) throws IOException {
         addCredentials(member);
         member.own("PUT /api/password", "{'password':'password of {number}'}");
+        member.own("POST /api/second-factor/setup");
         member.own("PUT /api/ask/consent", "{'url':'{modelUrl}','model':'m','kinds':['mail']}");
         byte[] archive = Life.archive(member);
         member.put("archiveHash", new Sha256().add(archive).hex());

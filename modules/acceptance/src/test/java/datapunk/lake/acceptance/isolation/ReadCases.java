@@ -11,6 +11,7 @@ final class ReadCases {
     /** A request and its marker on each line. A count is exact, so it is also wrong if it includes another account. */
     private static final String READS = """
             GET /api/session | 'id':{number},
+            GET /api/second-factor | 'name':'Member {number}'
             GET /api/password | 'name':'Member {number}'
             GET /api/oidc/identities | {word}
             GET /api/sessions | {sessionId}

@@ -28,6 +28,7 @@ final class WriteCases {
         all.addDevices("{tracker}", "{journal}", BY_ID);
         all.addDevices("{id=tablet}", "{tabletJournal}", OWN);
         all.addSettings();
+        all.addSecondFactor();
         all.addConnections();
         all.addGeofences();
         all.addSharing();
@@ -87,6 +88,14 @@ final class WriteCases {
         add(scope, "DELETE" + device + "/key", "", "live_device");
         add(scope, "DELETE" + device + "/journals/" + day, "", "journal");
         add(scope, "DELETE" + device + "?forget=true", "", "live_device");
+    }
+
+    private void addSecondFactor() {
+        String confirmation = "{'password':'password of {number}','code':'{secondFactorCode}'}";
+        for (String action : List.of("enable", "recovery-codes", "disable")) {
+            add(OWN, "POST /api/second-factor/" + action, confirmation, "second_factor");
+        }
+        add(OWN, "POST /api/second-factor/setup", "", "second_factor");
     }
 
     private void addSettings() {

@@ -53,7 +53,10 @@ final class WriteCheck {
                 "the imports have ended",
                 () -> !household.workOf(sender).readBacklog().contains("imports"));
         Map<String, String> before = storage.checksums(sender);
-        household.send(sender, request).succeeded();
+        SessionSources.assertListedIfUsed(
+                household.database(),
+                request,
+                () -> household.send(sender, request).succeeded());
         if (!table.isEmpty()) {
             Await.until(request.line() + " has changed " + table, () -> {
                 // A query starts the compaction of live data.

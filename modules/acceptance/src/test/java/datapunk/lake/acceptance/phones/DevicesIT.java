@@ -4,16 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
-import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
-import com.google.zxing.common.GlobalHistogramBinarizer;
-import com.google.zxing.qrcode.QRCodeReader;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.QrScanner;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.acceptance.support.ServerAtNoon;
 import datapunk.lake.app.client.LakeClient;
@@ -21,8 +17,6 @@ import datapunk.lake.app.output.DevicePrinter;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.bus.store.live.DeviceKeys;
 import io.vertx.core.json.JsonObject;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,9 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,7 +49,8 @@ class DevicesIT extends BrowserTestCase {
             session.button("Next").click();
             session.byTestId("code").waitFor();
             session.awaitText(UNREACHABLE);
-            var phone = new Phone(session, scan(session.byTestId("code").screenshot()));
+            var phone =
+                    new Phone(session, QrScanner.scan(session.byTestId("code").screenshot()));
             session.button("Next").click();
             session.awaitText("Waiting for the first point");
 
@@ -126,16 +119,6 @@ class DevicesIT extends BrowserTestCase {
         session.button(action).click();
         session.page.locator("dialog[open] [data-testid=confirm]").click();
         session.awaitText(outcome);
-    }
-
-    private static String scan(byte[] png) throws IOException, ReaderException {
-        BufferedImage picture = ImageIO.read(new ByteArrayInputStream(png));
-        int width = picture.getWidth();
-        int height = picture.getHeight();
-        var seen = new RGBLuminanceSource(width, height, picture.getRGB(0, 0, width, height, null, 0, width));
-        return new QRCodeReader()
-                .decode(new BinaryBitmap(new GlobalHistogramBinarizer(seen)), Map.of(DecodeHintType.PURE_BARCODE, true))
-                .getText();
     }
 
     /** Does what GPSLogger does with a link: it fetches the profile and sends as that says. */

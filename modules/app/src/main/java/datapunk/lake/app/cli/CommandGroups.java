@@ -19,7 +19,7 @@ final class CommandGroups {
             new Group("Add data", "connections devices immich watch imports pause resume reread undo"),
             new Group("Explore and share", "year people documents listening ask geofences family share export"),
             new Group("Correct and delete", "edit items select delete remove"),
-            new Group("Accounts and setup", "password accounts keys audit service settings models llm"),
+            new Group("Accounts and setup", "password second-factor accounts keys audit service settings models llm"),
             new Group("Maintenance", "doctor restore alerts logs media index cache profile db cluster shard"));
 
     private CommandGroups() {}

@@ -2,6 +2,7 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.accounts.AccountsCommand;
 import datapunk.lake.app.cli.accounts.PasswordCommand;
+import datapunk.lake.app.cli.accounts.SecondFactorCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.ask.AskCommand;
 import datapunk.lake.app.cli.ask.LlmCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine.Spec;
             UpCommand.class,
             LinkCommand.class,
             PasswordCommand.class,
+            SecondFactorCommand.class,
             StopCommand.class,
             StatusCommand.class,
             ServiceCommand.class,

@@ -43,8 +43,8 @@ final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--new-token",
-            description = "Create a new access token. This revokes the old one, the password, linked identities,"
-                    + " API keys and share links, and signs out all browsers.")
+            description = "Create a new access token. This revokes the old one, the password, the second factor,"
+                    + " linked identities, API keys and share links, and signs out all browsers.")
     private boolean newToken;
 
     @Option(

@@ -60,6 +60,21 @@ public final class AccountClient {
         return lake.send("POST", "/api/password/delete", new JsonObject());
     }
 
+    /** Returns whether the selected account has a second factor. */
+    public JsonObject describeSecondFactor() {
+        return lake.send("GET", "/api/second-factor", null);
+    }
+
+    /** Removes the selected account's second factor, and describes it. */
+    public JsonObject resetSecondFactor() {
+        return lake.send("POST", "/api/second-factor/reset", null);
+    }
+
+    /** Sets whether members must have a second factor, and describes the administrator's. */
+    public JsonObject requireSecondFactor(boolean required) {
+        return lake.send("PUT", "/api/second-factor/requirement", JsonObject.of("required", required));
+    }
+
     /** Returns the account and a new invitation. */
     public JsonObject invite(String member, Duration validity) {
         return lake.send("POST", path(member) + "/invitation", JsonObject.of("seconds", validity.toSeconds()));

@@ -25,6 +25,11 @@ class AuditRulesTest {
             POST /api/session/password
             PUT /api/password
             POST /api/password/delete
+            POST /api/second-factor/enable
+            POST /api/second-factor/disable
+            POST /api/second-factor/recovery-codes
+            POST /api/second-factor/reset
+            PUT /api/second-factor/requirement
             POST /api/oidc/sign-in
             POST /api/oidc/link
             DELETE /api/oidc/identities/{id}
@@ -56,6 +61,7 @@ class AuditRulesTest {
             POST /api/connections/sign-in
             POST /api/oidc/sign-in/start
             POST /api/oidc/link/start
+            POST /api/second-factor/setup
             POST /api/export/link
             POST /api/selections
             POST /api/session/handover

@@ -103,9 +103,25 @@ final class AccountPrinter {
                         : "The account " + name + " has a password. Sign in with that name.");
     }
 
+    void printSecondFactor(JsonObject status) {
+        String account = "The account " + TextFormat.printable(status.getString("name"));
+        out.say(
+                status.getValue("enabled") == null
+                        ? account + " has no second factor. It can set one up under Settings > Account."
+                        : account + " has a second factor. Recovery codes left: "
+                                + status.getInteger("recoveryCodesLeft") + ".");
+        if (status.getBoolean("keyMissing")) {
+            out.say("Only recovery codes work, because its secret cannot be decrypted. Copy connections.key from the"
+                    + " former data folder, or run: " + CommandName.with("second-factor reset"));
+        }
+        out.say("A second factor is " + (status.getBoolean("requiredForMembers") ? "required" : "optional")
+                + " for members.");
+    }
+
     void printReset(JsonObject response) {
-        out.say("Revoked the password, linked identities, access token, browser sessions, share links and API keys of "
-                + name(response) + ". Data and devices are kept.");
+        out.say(
+                "Revoked the password, second factor, linked identities, access token, browser sessions, share links and API keys of "
+                        + name(response) + ". Data and devices are kept.");
         printInvitation(response);
     }
 

@@ -127,9 +127,10 @@ public final class AccountsCommand implements Runnable {
 
     @Command(
             name = "reset",
-            description = "Revoke a member's password, linked identities, access token, browser sessions, share links"
-                    + " and API keys,"
-                    + " and print a new invitation link. Data and devices are kept.")
+            description =
+                    "Revoke a member's password, second factor, linked identities, access token, browser sessions, share links"
+                            + " and API keys,"
+                            + " and print a new invitation link. Data and devices are kept.")
     void reset(
             @Mixin GlobalOptions options,
             @Mixin Validity validity,
