@@ -2,11 +2,12 @@ package datapunk.lake.acceptance.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,8 +49,9 @@ class SessionSourcesTest {
     private static Set<String> findSources(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         var found = new HashSet<String>();
-        for (String module : List.of("store", "connections", "web", "shards", "app")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
+        for (File module :
+                Objects.requireNonNull(new File("..").listFiles(one -> new File(one, "src/main").exists()))) {
+            try (Stream<Path> files = Files.walk(module.toPath().resolve("src/main"))) {
                 for (Path file : files.filter(path -> path.toString().matches(".*\\.(java|sql)"))
                         .toList()) {
                     if (pattern.matcher(Files.readString(file)).find()) {
