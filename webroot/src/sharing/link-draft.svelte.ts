@@ -63,8 +63,8 @@ export class LinkDraft {
   /** The chosen photos, without those that other days have taken out of the picker. An album starts with all, if they fit into a link. */
   get photos(): string[] {
     const ids = this.hasPhotos && this.checked ? [...this.offered, ...this.checked.choices.chat_photos].map(({ id }) => id) : []
-    const picked = new Set(this.#picked ?? (this.album && ids.length <= LIMITS.photos ? ids : []))
-    return ids.filter((id) => picked.has(id))
+    const picked = this.#picked ?? (this.album && ids.length <= LIMITS.photos ? ids : [])
+    return ids.filter((id) => picked.includes(id))
   }
 
   set photos(ids: string[]) {
