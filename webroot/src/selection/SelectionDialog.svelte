@@ -84,7 +84,6 @@
 </script>
 
 <dialog bind:this={dialog} onclose={close} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="selection-dialog">
-  <!-- svelte-ignore a11y_autofocus -->
   <h2 id={titleId} bind:this={heading} tabindex="-1" autofocus dir="auto">{title}</h2>
   <div class="body" aria-busy={!isCurrent && !error}>
     {#if step === 'preview' || !selection}

@@ -80,7 +80,7 @@ final class SelectBench extends ServerBench {
     private static void act(LakeProcess lake, String path, String action) throws IOException, InterruptedException {
         JsonObject selection = lake.post(path + "/" + action, JsonObject.of());
         while (selection.getString("status").equals("running")) {
-            Thread.sleep(POLL_MILLIS);
+            lake.pause(POLL_MILLIS);
             selection = lake.json(path, lake.key());
         }
         if (!selection.getString("status").equals("done") || selection.getInteger("missing") > 0) {

@@ -5,6 +5,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.ItemDays;
+import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -163,17 +165,31 @@ public final class EntryMarks {
                 .filter(part -> part.stream().kind() != ObservationKind.MEDIA
                         && part.stream().kind() != ObservationKind.DOCUMENT)
                 .toList());
-        List<List<Object>> rows = new ArrayList<>();
-        parts.forEach((part, entry) -> rows.add(List.of(
-                part.id(),
-                part.time(),
-                entry.text(),
-                deleted,
-                readings.getOrDefault(part, Set.of()).toArray(UUID[]::new),
-                contextSharers.contains(part.id()),
-                shard,
-                part.stream().id())));
-        statements.updateEach("mark", rows);
+        Map<Stream, Map<ItemId, Part>> byStream = new HashMap<>();
+        // The versions of an item can be several parts, which share a mark.
+        for (Part part : parts.keySet()) {
+            byStream.computeIfAbsent(part.stream(), _ -> new HashMap<>()).put(part.storedId(), part);
+        }
+        for (var ofStream : byStream.entrySet()) {
+            List<Part> marked = List.copyOf(ofStream.getValue().values());
+            List<ItemId> items = marked.stream().map(Part::storedId).toList();
+            statements.update(
+                    "mark",
+                    deleted,
+                    contextSharers.toArray(UUID[]::new),
+                    listIds(items),
+                    listTimes(items),
+                    toTexts(marked.stream()
+                            .map(part -> Objects.requireNonNull(parts.get(part)))
+                            .toList()),
+                    marked.stream()
+                            .map(part -> readings.getOrDefault(part, Set.of()).stream()
+                                    .map(UUID::toString)
+                                    .collect(Collectors.joining(",")))
+                            .toArray(String[]::new),
+                    shard,
+                    ofStream.getKey().id());
+        }
     }
 
     private Map<Part, Set<UUID>> readReadings(List<Part> parts) throws SQLException {

@@ -1,4 +1,4 @@
--- Marks an item once for each set of options among the readings that have it.
+-- Marks each of some items of a stream once for each set of options among the readings that have it.
 -- A photo file, an XMP sidecar and an Immich asset stay the same when their time is read or set differently.
 insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context, version,
                           family, checksums)
@@ -16,8 +16,10 @@ select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.ent
         order by i.replaced_by is not null
         limit 1),
        h.family, coalesce(h.checksums, '{}')
-from (values (?::uuid, mail_time(?::bigint), ?::text, ?::boolean, ?::uuid[], ?::boolean))
-    a(id, t, entry, deleted, readings, shares_context)
+from (select id, mail_time(millis) as t, entry, ?::boolean as deleted, string_to_array(readings, ',')::uuid[] as readings,
+             id = any (?::uuid[]) as shares_context
+      from unnest(?::uuid[], ?::bigint[], ?::text[], ?::text[]) u(id, millis, entry, readings)
+      offset 0) a
 join stream s on s.shard_key = ? and s.id = ?
 left join lateral (
     select mark_options(options) as options, array_agg(distinct format) as formats, (array_agg(content))[1] as content
