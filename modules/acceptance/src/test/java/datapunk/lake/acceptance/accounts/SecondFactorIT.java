@@ -294,7 +294,7 @@ class SecondFactorIT {
                     "POST /api/observations",
                     "POST /api/password/delete",
                     "POST /mcp")) {
-                String[] parts = line.split(" ");
+                String[] parts = line.split(" ", -1);
                 assertEquals(
                         "second-factor-required",
                         problem(401, other.send(gina.session(), parts[0], parts[1], "")),

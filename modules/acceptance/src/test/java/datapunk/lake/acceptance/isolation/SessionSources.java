@@ -24,7 +24,7 @@ final class SessionSources {
         try {
             String page = Files.readString(Path.of("../../docs/operating/security.md"));
             return Pattern.compile("(?m)^\\| [^|]+ \\| `([A-Z]+ /[^`]+)` \\| (Yes|No: \\w)")
-                    .matcher(page.split("## Ways to get a session")[1].split("\n## ")[0])
+                    .matcher(page.split("## Ways to get a session", -1)[1].split("\n## ", -1)[0])
                     .results()
                     .map(row -> row.group(1))
                     .collect(Collectors.toSet());

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** Computes TOTP codes with oathtool, as a phone would. @param secret in Base32 */
+/** Computes TOTP codes with oathtool, as a phone would. The secret is in Base32. */
 public record AuthenticatorApp(String secret) {
     /** Returns the current code. */
     public String readCode() {

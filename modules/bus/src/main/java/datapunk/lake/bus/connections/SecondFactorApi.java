@@ -58,7 +58,7 @@ public final class SecondFactorApi {
         }
     }
 
-    /** Asks to turn a second factor on. @param secretHash of the session that stays signed in */
+    /** Asks to turn a second factor on. The session with {@code secretHash} stays signed in. */
     public record EnableFactor(StoreApi.Account account, String secretHash, String code) implements BusMessage {
         @Override
         public String toString() {
@@ -73,7 +73,7 @@ public final class SecondFactorApi {
         RENEW_RECOVERY_CODES
     }
 
-    /** Asks to check a code of the app or a recovery code. @param code as it was typed; empty if none was given */
+    /** Asks to check a code of the app or a recovery code, as it was typed. It is empty if none was given. */
     public record CheckCode(Owner owner, String code, Purpose purpose) implements BusMessage {
         @Override
         public String toString() {
