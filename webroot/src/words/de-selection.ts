@@ -6,7 +6,7 @@ const items = (n: number) => pick(n, 'Eintrag', 'Einträge')
 const ofItems = (done: number, total: number) => `${count(done)} von ${pick(total, 'Eintrag', 'Einträgen')}`
 
 export const selection: typeof en = {
-  all: 'Alle Treffer',
+  all: 'Alle Ergebnisse',
   ticked: (n) => `${count(n)} ausgewählt`,
   continue: 'Weiter…',
   person: 'Alles ausblenden, exportieren oder löschen…',
@@ -21,13 +21,13 @@ export const selection: typeof en = {
     attachments: (n) => `Die Nachrichten haben ${pick(n, 'Anhang', 'Anhänge')}. Anhänge lassen sich mit exportieren oder löschen, bleiben beim Ausblenden aber sichtbar.`,
   },
   withShared: (n) => `${items(n)} mit weiteren Personen einschließen`,
-  withPartial: 'Treffer mit nur einigen der Wörter einschließen',
+  withPartial: 'Alle Ergebnisse mit nur einigen der Wörter einschließen',
   stays: {
     title: 'Was bleibt',
     messages: (n, conversations) => `${pick(n, 'andere Nachricht', 'andere Nachrichten')} in ${pick(conversations, 'Unterhaltung', 'Unterhaltungen')}`,
     shared: (n) => `${items(n)} mit weiteren Personen`,
-    partial: (n) => `${count(n)} Treffer mit nur einigen der Wörter oder ähnlicher Schreibweise`,
-    meaning: (n) => `${count(n)} Treffer mit nur ähnlicher Bedeutung. Wähle solche Treffer einzeln aus.`,
+    partial: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur einigen der Wörter oder ähnlicher Schreibweise`,
+    meaning: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur ähnlicher Bedeutung. Wähle solche Ergebnisse einzeln aus.`,
     mentions: (n) => pick(n, 'anderer Eintrag, der den Namen nennt', 'andere Einträge, die den Namen nennen'),
     derived: (n) => `${pick(n, 'Ort, Reise oder Notiz', 'Orte, Reisen und Notizen')} der Zeitleiste`,
   },

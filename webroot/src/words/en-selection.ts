@@ -20,7 +20,7 @@ export const selection = {
     attachments: (n: number) => `The messages have ${pick(n, 'attachment', 'attachments')}. Attachments can be exported or deleted with them, but hiding leaves them visible.`,
   },
   withShared: (n: number) => `Include ${pick(n, 'record that also has', 'records that also have')} other people`,
-  withPartial: 'Include results with only some of the words',
+  withPartial: 'Include all results with only some of the words',
   stays: {
     title: 'What stays',
     messages: (n: number, conversations: number) => `${pick(n, 'other message', 'other messages')} in ${pick(conversations, 'conversation', 'conversations')}`,

@@ -3,11 +3,16 @@ package datapunk.lake.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.bus.search.MatchApi;
 import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchRequest.Mode;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.selection.SelectionApi;
 import datapunk.lake.model.kind.KindGroup;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +38,33 @@ class MeaningSearchIT extends QueryTestCase {
                         .counts()
                         .kinds()
                         .keySet());
+    }
+
+    @Test
+    void aSelectionTakesAMatchByMeaningOnlyByItsId() {
+        for (Request request :
+                List.of(automatic("place to sleep"), automatic("place to sleep").mode(Mode.MEANING))) {
+            int results = (int) lake.search(request).counts().total();
+            MatchApi.FoundItems unseen = select(request, List.of());
+            assertEquals(List.of(), unseen.items());
+            assertEquals(results, unseen.preview().stays().get("meaning"));
+
+            ItemId ticked = ItemId.parse(first(request).id()).orElseThrow();
+            MatchApi.FoundItems seen = select(request, List.of(ticked));
+            assertEquals(
+                    List.of(ticked),
+                    seen.items().stream().map(SelectionApi.SelectedItem::id).toList());
+            assertEquals(1, seen.preview().includes().get("meaning"));
+        }
+    }
+
+    private MatchApi.FoundItems select(Request request, List<ItemId> ids) {
+        SearchRequest search = request.build();
+        var limits = new MatchApi.Limits(List.of(), Set.of(), true, true);
+        return lake.ask(
+                MatchApi.FIND,
+                new MatchApi.FindItems(
+                        search.owner(), Optional.of(search), Optional.empty(), ids, limits, search.zone()));
     }
 
     @Test
