@@ -34,8 +34,6 @@ final class CallFixtures {
             "An event stream does not end.",
             "/api/export",
             "Full exports have their own benchmark.",
-            "/api/selections/.*",
-            "Selections have their own benchmark.",
             "/api/shards/peer/.*",
             "Only another shard may call it.",
             "/api/(tile-server|shared/map)/.*",
@@ -193,6 +191,10 @@ final class CallFixtures {
             case "/api/indexes/jobs" ->
                 lake.process()
                         .post(parent, JsonObject.of("action", "check", "indexes", List.of("account_pkey")))
+                        .getString("id");
+            case "/api/selections" ->
+                lake.process()
+                        .post(parent, JsonObject.of("person", "whatsapp:" + ChatExports.LONGEST))
                         .getString("id");
             default -> findId(match(ID_LISTS, operation).orElse(parent), row -> row.containsKey("id"));
         };
