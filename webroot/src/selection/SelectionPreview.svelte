@@ -19,7 +19,7 @@
   const { includes, stays } = $derived(selection)
   const staying = $derived([
     stays.messages && s.stays.messages(stays.messages, stays.conversations ?? 0),
-    ...(['shared', 'partial', 'meaning', 'mentions', 'derived'] as const).map((reason) => stays[reason] && s.stays[reason](stays[reason])),
+    ...(['shared', 'partial', 'meaning', 'mentions', 'hidden', 'derived'] as const).map((reason) => stays[reason] && s.stays[reason](stays[reason])),
   ].filter((text) => !!text))
   const notes = $derived((['partial', 'meaning', 'notices', 'attachments'] as const).map((reason) => includes[reason] && s.includes[reason](includes[reason])).filter((text) => !!text))
 

@@ -29,6 +29,7 @@ export const selection: typeof en = {
     partial: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur einigen der Wörter oder ähnlicher Schreibweise`,
     meaning: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur ähnlicher Bedeutung. Wähle solche Ergebnisse einzeln aus.`,
     mentions: (n) => pick(n, 'anderer Eintrag, der den Namen nennt', 'andere Einträge, die den Namen nennen'),
+    hidden: (n) => pick(n, 'ausgeblendeter Eintrag, der diese Person betreffen kann', 'ausgeblendete Einträge, die diese Person betreffen können'),
     derived: (n) => `${pick(n, 'Ort, Reise oder Notiz', 'Orte, Reisen und Notizen')} der Zeitleiste`,
   },
   indexing: 'Die Suche holt noch auf, daher können die neuesten Einträge fehlen.',
@@ -44,7 +45,7 @@ export const selection: typeof en = {
   verbs: { hide: 'Ausgeblendet', delete: 'Gelöscht', restore: 'Wiederhergestellt' },
   progress: {
     running: (verb, done, total) => `${verb}: bisher ${ofItems(done, total)}`,
-    done: (verb, _done, total) => `${verb}: ${items(total)}.`,
+    done: (verb, _done, total) => `${items(total)} ${verb.toLowerCase()}.`,
     stopped: (verb, done, total) => `Angehalten. ${verb}: ${ofItems(done, total)}.`,
     failed: (verb, done, total) => `${verb}: ${ofItems(done, total)}.`,
   },

@@ -28,6 +28,7 @@ export const selection = {
     partial: (n: number) => `${pick(n, 'result', 'results')} with only some of the words, or a similar spelling`,
     meaning: (n: number) => `${pick(n, 'result that is', 'results that are')} only similar in meaning. Tick each that you want.`,
     mentions: (n: number) => `${pick(n, 'other record that mentions', 'other records that mention')} the name`,
+    hidden: (n: number) => `${pick(n, 'hidden item', 'hidden items')}, which may be about this person`,
     derived: (n: number) => `${pick(n, 'place, trip or note', 'places, trips and notes')} of the timeline`,
   },
   indexing: 'Search is still catching up, so the latest records may be missing.',

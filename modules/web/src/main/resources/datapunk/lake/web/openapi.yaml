@@ -9205,6 +9205,7 @@ components:
             derived: {type: integer, description: 'Places, trips and notes of the timeline.'}
             messages: {type: integer, description: The other messages and calls in the conversations of the selected ones.}
             conversations: {type: integer, description: The conversations that have these.}
+            hidden: {type: integer, description: 'For a person: all hidden entries of the account, which are not searched.'}
             mentions: {type: integer, description: Other records that have the name of the person.}
         indexing: {type: boolean, description: Whether the search index lacked recent changes.}
         action: {type: [string, 'null'], enum: [hide, delete, restore, null], description: The latest action.}

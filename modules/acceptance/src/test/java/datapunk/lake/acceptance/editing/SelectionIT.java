@@ -100,6 +100,8 @@ class SelectionIT {
         String hiddenBefore = findId("vexlake");
         String deletedSince = findId("vexroom");
         json(200, api.send("POST", "/api/items/hide", "{'ids':['" + hiddenBefore + "']}"));
+        assertEquals(
+                1, select("{'person':'Maja Vexholm'}").getJsonObject("stays").getInteger("hidden"));
 
         assertEquals(13, act(selection, "hide", "").getInteger("hidden"));
         assertEquals(0, search("kind=message,chat").getInteger("total"));

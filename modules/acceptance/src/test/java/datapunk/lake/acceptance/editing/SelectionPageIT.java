@@ -56,10 +56,10 @@ class SelectionPageIT extends BrowserTestCase {
 
             session.byTestId("hide-selection").click();
             session.awaitText("Hidden: 1 item.");
-            assertThat(session.byTestId("find")).hasCount(1);
+            assertThat(session.page.getByTestId("find")).hasCount(1);
             assertThat(session.byTestId("find")).containsText("Invoice for a stove");
             session.button("Undo").click();
-            assertThat(session.byTestId("find")).hasCount(2);
+            assertThat(session.page.getByTestId("find")).hasCount(2);
 
             session.byTestId("select-results").click();
             session.byTestId("select-all").check();

@@ -70,7 +70,7 @@ final class SelectionRows {
         Map<String, Integer> includes = new TreeMap<>(asked.preview().includes());
         Map<String, Integer> stays = new TreeMap<>(asked.preview().stays());
         statements
-                .query("conversations", shard, id, items.size(), asked.withNotices())
+                .query("conversations", shard, id, items.size(), asked.isPerson())
                 .forEach(row -> {
                     kinds.merge(ObservationKind.CHAT.code(), row.getInt(1), Integer::sum);
                     includes.put("notices", row.getInt(1));
@@ -80,6 +80,9 @@ final class SelectionRows {
         List<UUID> links =
                 statements.queryList("links", UUID.class, shard, asked.aliases().toArray(String[]::new));
         includes.put("links", links.size());
+        if (asked.isPerson()) {
+            stays.put("hidden", (int) statements.queryLong("hidden_entries", shard));
+        }
         includes.put("attachments", listAttachments().size());
         Stream.of(kinds, includes, stays).forEach(counts -> counts.values().removeIf(count -> count == 0));
         var preview = new Preview(kinds, includes, stays, asked.preview().indexing());

@@ -26,7 +26,8 @@ final class SelectionText {
             Map.entry("derived", "places, trips and notes of the timeline, which only edits change"),
             Map.entry("shared", "records with other people too"),
             Map.entry("messages", "other messages in the same conversations"),
-            Map.entry("mentions", "other records that mention the name"));
+            Map.entry("mentions", "other records that mention the name"),
+            Map.entry("hidden", "hidden items, which are not searched for this person"));
 
     private SelectionText() {}
 

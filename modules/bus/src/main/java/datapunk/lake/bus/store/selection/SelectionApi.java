@@ -91,16 +91,12 @@ public final class SelectionApi {
     /**
      * Requests a selection.
      *
-     * @param withNotices whether to add the notices of chats that would have nothing else left
+     * @param isPerson whether it is about a person. It then gets the notices of chats that would have nothing else left,
+     *     and counts the hidden entries, which may also be theirs.
      * @param aliases those of a person whose links are to be deleted with the items
      */
     public record Create(
-            Owner owner,
-            ZoneId zone,
-            List<SelectedItem> items,
-            Preview preview,
-            boolean withNotices,
-            List<String> aliases)
+            Owner owner, ZoneId zone, List<SelectedItem> items, Preview preview, boolean isPerson, List<String> aliases)
             implements BusMessage {}
 
     /** Names a selection. */

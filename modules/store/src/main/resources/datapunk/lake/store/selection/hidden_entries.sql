@@ -1,0 +1,1 @@
+select count(distinct entry) from removed_item where shard_key = ? and not deleted
