@@ -175,6 +175,12 @@ class SelectionIT {
         var zip = ExportedZip.download(
                 lake, "?originals=true&selection=" + selection.getString("id"), folder.resolve("selection.zip"));
         assertEquals(3, zip.lines("items.ndjson").size());
+        assertEquals(
+                3,
+                api.get("/api/export/progress")
+                        .getJsonArray("exports")
+                        .getJsonObject(0)
+                        .getInteger("records"));
         assertTrue(zip.find("vexroom").contains("lake-originals/mail.mbox"));
         assertTrue(zip.find("Quince for Cleo").stream().anyMatch(name -> name.endsWith("list.txt")));
         assertEquals(List.of(), zip.find("vexlake"));

@@ -61,7 +61,7 @@ final class RecordSource {
                     writer.write(selected);
                 }
                 written += selected.size();
-                progress.addRecords(page.size());
+                progress.addRecords(selected.size());
                 page = next.await();
             }
         }

@@ -45,7 +45,7 @@ final class SelectionExport {
         kinds.addAll(Collections.disjoint(kinds, VISITS) ? Set.of() : VISITS);
         kinds.addAll(contents.attachments().isEmpty() ? Set.of() : ATTACHMENTS);
         source = new RecordSource(bus, progress, findPeriod(), record -> record instanceof Item item && includes(item));
-        progress.expect(source.count(this::mayHaveItems), 0);
+        progress.expect(contents.items().size() + contents.attachments().size(), 0);
     }
 
     /** Writes one file, and returns the number of its records. */
