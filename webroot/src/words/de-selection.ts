@@ -1,9 +1,8 @@
 import type { selection as en } from './en-selection'
-import { count } from './format'
+import { count, plural } from './format'
 
-const pick = (n: number, one: string, many: string) => `${count(n)} ${n === 1 ? one : many}`
-const items = (n: number) => pick(n, 'Eintrag', 'Einträge')
-const ofItems = (done: number, total: number) => `${count(done)} von ${pick(total, 'Eintrag', 'Einträgen')}`
+const items = (n: number) => plural(n, 'Eintrag', 'Einträge')
+const ofItems = (done: number, total: number) => `${count(done)} von ${plural(total, 'Eintrag', 'Einträgen')}`
 
 export const selection: typeof en = {
   all: 'Alle Ergebnisse',
@@ -17,20 +16,20 @@ export const selection: typeof en = {
   includes: {
     partial: (n) => `${count(n)} davon ${n === 1 ? 'enthält' : 'enthalten'} nur einige der Wörter oder eine ähnliche Schreibweise.`,
     meaning: (n) => `${count(n)} davon ${n === 1 ? 'hat' : 'haben'} nur eine ähnliche Bedeutung.`,
-    notices: (n) => `Darunter ${n === 1 ? 'ist' : 'sind'} ${pick(n, 'Hinweis', 'Hinweise')} aus Chats, von denen sonst nichts bliebe.`,
-    attachments: (n) => `Die Nachrichten haben ${pick(n, 'Anhang', 'Anhänge')}. Anhänge lassen sich mit exportieren oder löschen, bleiben beim Ausblenden aber sichtbar.`,
+    notices: (n) => `Darunter ${n === 1 ? 'ist' : 'sind'} ${plural(n, 'Hinweis', 'Hinweise')} aus Chats, von denen sonst nichts bliebe.`,
+    attachments: (n) => `Die Nachrichten haben ${plural(n, 'Anhang', 'Anhänge')}. Anhänge lassen sich mit exportieren oder löschen, bleiben beim Ausblenden aber sichtbar.`,
   },
   withShared: (n) => `${items(n)} mit weiteren Personen einschließen`,
   withPartial: 'Alle Ergebnisse mit nur einigen der Wörter einschließen',
   stays: {
     title: 'Was bleibt',
-    messages: (n, conversations) => `${pick(n, 'andere Nachricht', 'andere Nachrichten')} in ${pick(conversations, 'Unterhaltung', 'Unterhaltungen')}`,
+    messages: (n, conversations) => `${plural(n, 'andere Nachricht', 'andere Nachrichten')} in ${plural(conversations, 'Unterhaltung', 'Unterhaltungen')}`,
     shared: (n) => `${items(n)} mit weiteren Personen`,
-    partial: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur einigen der Wörter oder ähnlicher Schreibweise`,
-    meaning: (n) => `${pick(n, 'Ergebnis', 'Ergebnisse')} mit nur ähnlicher Bedeutung. Wähle solche Ergebnisse einzeln aus.`,
-    mentions: (n) => pick(n, 'anderer Eintrag, der den Namen nennt', 'andere Einträge, die den Namen nennen'),
-    hidden: (n) => pick(n, 'ausgeblendeter Eintrag, der diese Person betreffen kann', 'ausgeblendete Einträge, die diese Person betreffen können'),
-    derived: (n) => `${pick(n, 'Ort, Reise oder Notiz', 'Orte, Reisen und Notizen')} der Zeitleiste`,
+    partial: (n) => `${plural(n, 'Ergebnis', 'Ergebnisse')} mit nur einigen der Wörter oder ähnlicher Schreibweise`,
+    meaning: (n) => `${plural(n, 'Ergebnis', 'Ergebnisse')} mit nur ähnlicher Bedeutung. Wähle solche Ergebnisse einzeln aus.`,
+    mentions: (n) => plural(n, 'anderer Eintrag, der den Namen nennt', 'andere Einträge, die den Namen nennen'),
+    hidden: (n) => plural(n, 'ausgeblendeter Eintrag, der diese Person betreffen kann', 'ausgeblendete Einträge, die diese Person betreffen können'),
+    derived: (n) => `${plural(n, 'Ort, Reise oder Notiz', 'Orte, Reisen und Notizen')} der Zeitleiste`,
   },
   indexing: 'Die Suche holt noch auf, daher können die neuesten Einträge fehlen.',
   export: 'Exportieren…',

@@ -1,7 +1,6 @@
-import { count } from './format'
+import { count, plural } from './format'
 
-const pick = (n: number, one: string, many: string) => `${count(n)} ${n === 1 ? one : many}`
-const items = (n: number) => pick(n, 'item', 'items')
+const items = (n: number) => plural(n, 'item', 'items')
 
 /** Selecting many items, and acting on them. */
 export const selection = {
@@ -16,20 +15,20 @@ export const selection = {
   includes: {
     partial: (n: number) => `${count(n)} of them ${n === 1 ? 'has' : 'have'} only some of the words, or a similar spelling.`,
     meaning: (n: number) => `${count(n)} of them ${n === 1 ? 'is' : 'are'} only similar in meaning.`,
-    notices: (n: number) => `This includes ${pick(n, 'notice', 'notices')} of chats that would have nothing else left.`,
-    attachments: (n: number) => `The messages have ${pick(n, 'attachment', 'attachments')}. Attachments can be exported or deleted with them, but hiding leaves them visible.`,
+    notices: (n: number) => `This includes ${plural(n, 'notice', 'notices')} of chats that would have nothing else left.`,
+    attachments: (n: number) => `The messages have ${plural(n, 'attachment', 'attachments')}. Attachments can be exported or deleted with them, but hiding leaves them visible.`,
   },
-  withShared: (n: number) => `Include ${pick(n, 'record that also has', 'records that also have')} other people`,
+  withShared: (n: number) => `Include ${plural(n, 'record that also has', 'records that also have')} other people`,
   withPartial: 'Include all results with only some of the words',
   stays: {
     title: 'What stays',
-    messages: (n: number, conversations: number) => `${pick(n, 'other message', 'other messages')} in ${pick(conversations, 'conversation', 'conversations')}`,
-    shared: (n: number) => `${pick(n, 'record', 'records')} with other people too`,
-    partial: (n: number) => `${pick(n, 'result', 'results')} with only some of the words, or a similar spelling`,
-    meaning: (n: number) => `${pick(n, 'result that is', 'results that are')} only similar in meaning. Tick each that you want.`,
-    mentions: (n: number) => `${pick(n, 'other record that mentions', 'other records that mention')} the name`,
-    hidden: (n: number) => `${pick(n, 'hidden item', 'hidden items')}, which may be about this person`,
-    derived: (n: number) => `${pick(n, 'place, trip or note', 'places, trips and notes')} of the timeline`,
+    messages: (n: number, conversations: number) => `${plural(n, 'other message', 'other messages')} in ${plural(conversations, 'conversation', 'conversations')}`,
+    shared: (n: number) => `${plural(n, 'record', 'records')} with other people too`,
+    partial: (n: number) => `${plural(n, 'result', 'results')} with only some of the words, or a similar spelling`,
+    meaning: (n: number) => `${plural(n, 'result that is', 'results that are')} only similar in meaning. Tick each that you want.`,
+    mentions: (n: number) => `${plural(n, 'other record that mentions', 'other records that mention')} the name`,
+    hidden: (n: number) => `${plural(n, 'hidden item', 'hidden items')}, which may be about this person`,
+    derived: (n: number) => `${plural(n, 'place, trip or note', 'places, trips and notes')} of the timeline`,
   },
   indexing: 'Search is still catching up, so the latest records may be missing.',
   export: 'Export…',

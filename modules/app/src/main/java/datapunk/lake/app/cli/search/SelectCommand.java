@@ -128,18 +128,12 @@ public final class SelectCommand implements Callable<Integer> {
 
     @Command(name = "hide", description = "Hide the selected items until you restore them.")
     int hide(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = ID) String id) {
-        return run(
-                options,
-                client -> follow(options, client, client.request(id, "hide", JsonObject.of())),
-                SelectionText::report);
+        return runToEnd(options, id, "hide");
     }
 
     @Command(name = "restore", description = "Show the items that a selection has hidden.")
     int restore(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = ID) String id) {
-        return run(
-                options,
-                client -> follow(options, client, client.request(id, "restore", JsonObject.of())),
-                SelectionText::report);
+        return runToEnd(options, id, "restore");
     }
 
     @Command(name = "stop", description = "End the running action. What it has done so far stays.")
@@ -171,6 +165,13 @@ public final class SelectCommand implements Callable<Integer> {
                 SelectionText::report);
     }
 
+    private int runToEnd(GlobalOptions options, String id, String action) {
+        return run(
+                options,
+                client -> follow(options, client, client.request(id, action, JsonObject.of())),
+                SelectionText::report);
+    }
+
     /** Waits for the end of an action, which continues without the command. */
     private JsonObject follow(GlobalOptions options, SelectionClient client, JsonObject started) {
         JsonObject selection = started;
@@ -195,10 +196,10 @@ public final class SelectCommand implements Callable<Integer> {
             Function<JsonObject, List<String>> text) {
         try (var lake = options.requireRunning()) {
             JsonObject reply = request.apply(new SelectionClient(lake));
-            List<String> lines = options.json || shared.json ? List.of() : text.apply(reply);
-            lines.forEach(options.terminal()::say);
-            if (lines.isEmpty()) {
+            if (options.json || shared.json) {
                 System.out.println(reply.encode());
+            } else {
+                text.apply(reply).forEach(options.terminal()::say);
             }
         }
         return 0;
