@@ -22,6 +22,6 @@ public final class Main {
                     .standaloneCommand()
                     .ifPresent(name -> System.setProperty(CommandName.PROPERTY, name));
         }
-        System.exit(new CommandRunner().run(args));
+        System.exit(CommandRunner.execute(args));
     }
 }

@@ -19,21 +19,21 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class CommandRunner {
     private final CommandLine root;
 
-    /** A runner that prints to the streams of the process. */
-    public CommandRunner() {
-        this(new CommandLine(new LakeCommand()));
-    }
-
     CommandRunner(CommandLine root) {
         this.root = root;
     }
 
+    /** Runs a command line that prints to the streams of the process, and returns its exit code. */
+    public static int execute(String... args) {
+        return new CommandRunner(LakeCommand.createFor(args)).run(args);
+    }
+
     /** Returns the exit code. */
-    public int run(String... args) {
+    int run(String... args) {
         boolean json = Stream.of(args).takeWhile(arg -> !arg.equals("--")).anyMatch("--json"::equals);
         root.setUsageHelpAutoWidth(true)
-                .setExecutionStrategy(
-                        parsed -> AccountOption.run(parsed, () -> new CommandLine.RunLast().execute(parsed)))
+                .setExecutionStrategy(parsed -> AccountOption.run(
+                        parsed, CommandRunner::acceptsAccount, () -> new CommandLine.RunLast().execute(parsed)))
                 .setParameterExceptionHandler((error, _) -> fail(usageError(error), ExitCode.USAGE, json))
                 .setExecutionExceptionHandler((error, _, _) -> fail(
                         ErrorMessages.of(error),
@@ -46,6 +46,13 @@ public final class CommandRunner {
                     Stream.of(args).skip(1).filter(arg -> !arg.startsWith("-")).toList(), json);
         }
         return root.execute(args);
+    }
+
+    private static boolean acceptsAccount(String name) {
+        return LakeCommand.createOnly(name)
+                .map(root -> root.getSubcommands().get(name))
+                .filter(AccountOption::isOptionOf)
+                .isPresent();
     }
 
     private int help(List<String> names, boolean json) {

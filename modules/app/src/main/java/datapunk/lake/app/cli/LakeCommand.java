@@ -37,22 +37,13 @@ import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.cli.share.ShareCommand;
 import datapunk.lake.app.cli.sources.SourcesCommand;
-import datapunk.lake.app.run.Version;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
-/** The root command; all others are its subcommands, which the help lists in {@link CommandGroups}. */
+/** The root command with all its subcommands. */
 @Command(
-        name = "lake",
-        description = "Datapunk Lake keeps your places, photos, emails, chats, documents and health data in one"
-                + " private history that you can search.",
-        mixinStandardHelpOptions = true,
-        scope = ScopeType.INHERIT,
-        versionProvider = Version.class,
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             DemoCommand.class,
             UpCommand.class,
@@ -107,17 +98,28 @@ import picocli.CommandLine.Spec;
             SettingsCommand.class,
             DbCommand.class,
             DoctorCommand.class
-        },
-        footer = {
-            "",
-            "LAKE_DATA sets the data folder and LAKE_PORT the port. The settings command lists all settings.",
-            "Exit codes: 0 success, 1 failure or unreadable file, 2 invalid usage."
         })
-public final class LakeCommand {
-    @Spec
-    void groupCommands(CommandSpec spec) {
-        var sections = spec.usageMessage().sectionMap();
-        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+public final class LakeCommand extends RootCommand {
+    /**
+     * Builds as much of the command tree as these arguments need. Reading the options of all commands takes longer than
+     * most commands run, so {@code search hotel} gets only {@code search}, and {@code --version} gets no subcommand.
+     * Help and unknown words get the whole tree.
+     */
+    static CommandLine createFor(String... args) {
+        if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
+            return new CommandLine(new RootCommand());
+        }
+        return Stream.of(args)
+                .findFirst()
+                .flatMap(LakeCommand::createOnly)
+                .orElseGet(() -> new CommandLine(new LakeCommand()));
+    }
+
+    /** Builds the root command with only the subcommand of this name, if there is one. */
+    static Optional<CommandLine> createOnly(String name) {
+        return Stream.of(LakeCommand.class.getAnnotation(Command.class).subcommands())
+                .filter(type -> type.getAnnotation(Command.class).name().equals(name))
+                .findFirst()
+                .map(type -> new CommandLine(new RootCommand()).addSubcommand(new CommandLine(type)));
     }
 }

@@ -9,16 +9,15 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 class CommandRunnerTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
     private int run(String line) {
-        var root =
-                new CommandLine(new LakeCommand()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        return new CommandRunner(root).run(line.isEmpty() ? new String[0] : line.split(" ", -1));
+        String[] args = line.isEmpty() ? new String[0] : line.split(" ", -1);
+        var root = LakeCommand.createFor(args).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+        return new CommandRunner(root).run(args);
     }
 
     @ParameterizedTest

@@ -1,9 +1,9 @@
 package datapunk.lake.app.cli.options;
 
 import datapunk.lake.model.program.CommandName;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,22 +29,25 @@ public final class AccountOption {
         return SELECTED.isBound() ? Optional.of(SELECTED.get()) : Optional.empty();
     }
 
+    /** Whether a command has this option. */
+    public static boolean isOptionOf(CommandLine command) {
+        return command.getCommandSpec().findOption(NAME) != null;
+    }
+
     /**
      * Runs a command for the account that its arguments name. The commands that it suggests name the account too, so
      * that copying one does not change the administrator's data.
+     *
+     * @param acceptsAccount whether the command with a name has this option
      */
-    public static int run(ParseResult arguments, IntSupplier command) {
+    public static int run(ParseResult arguments, Predicate<String> acceptsAccount, IntSupplier command) {
         Optional<String> named = find(arguments);
         if (named.isEmpty()) {
             return command.getAsInt();
         }
-        Map<String, CommandLine> commands = arguments.commandSpec().subcommands();
-        UnaryOperator<String> completion = hint -> {
-            CommandLine suggested = commands.get(hint.split(" ", 2)[0]);
-            return suggested != null && suggested.getCommandSpec().findOption(NAME) != null
-                    ? hint + " " + NAME + " " + CommandName.quoted(named.get())
-                    : hint;
-        };
+        UnaryOperator<String> completion = hint -> acceptsAccount.test(hint.split(" ", 2)[0])
+                ? hint + " " + NAME + " " + CommandName.quoted(named.get())
+                : hint;
         return ScopedValue.where(SELECTED, named.get())
                 .where(CommandName.COMPLETION, completion)
                 .call(command::getAsInt);
