@@ -7,6 +7,7 @@ case ${1:-} in
   media | photo-search) have vipsthumbnail || want libvips-tools ;;
   sync) [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd ;;
   documents) have pdftotext || want poppler-utils ;;
+  mail) have notmuch || want notmuch ;;
 esac
 use_build_tools
 case ${1:-} in web | warming | heavy) sh "$home/webroot/build.sh" packages ;; esac

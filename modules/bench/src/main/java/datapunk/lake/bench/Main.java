@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             PeopleBench.class,
             ChatsBench.class,
             ListeningBench.class,
+            MailBench.class,
             SyncBench.class,
             AccountsBench.class,
             SignInBench.class,

@@ -107,6 +107,11 @@ abstract class ServerBench implements Callable<Integer> {
         return start(folder, postgres.url(), "-Xmx" + heap);
     }
 
+    /** The same with another jar. */
+    final LakeProcess start(Path jar, Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        return start(jar, folder, postgres.url(), "-Xmx" + heap);
+    }
+
     /** The same without embedding. The word index waits by itself while an import is running. */
     final LakeProcess startWithoutEmbedding(Path folder, PrivatePostgres postgres)
             throws IOException, InterruptedException {
