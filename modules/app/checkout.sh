@@ -149,9 +149,7 @@ install_before_jar() {
 
 ensure_jar() { # ensure_jar [ARGUMENT…]: installs the servers of that command during the build
   if built; then
-    want_java jdk
-    install
-    use_java
+    ensure_java jdk
   else
     use_build_tools
     installer=

@@ -31,5 +31,5 @@ esac
 exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED \
   -Dlake.corpus="$home/target/mail-corpus" -Dlake.collection="$(dirname "$home")/shared/cases/relevance" \
   -Dlake.jar="$jar" -Dlake.flags="$(flags)" -Dlake.traces="$traces" -Dlake.webroot="$home/webroot" \
-  -Dlake.downloads="$home/target/downloads" \
+  -Dlake.downloads="$home/target/downloads" -Dlake.launcher="$home/lake" \
   -cp "$home/modules/bench/target/bench.jar:$jar" datapunk.lake.bench.Main "$@"

@@ -52,6 +52,7 @@ import picocli.CommandLine.Command;
             WarmingBench.class,
             ObserveBench.class,
             StartBench.class,
+            CommandsBench.class,
             WebBench.class
         })
 public final class Main {

@@ -35,7 +35,7 @@ public final class EmbeddedCommand {
             int code = assertTimeoutPreemptively(
                     Await.GUARD,
                     () -> ScopedValue.where(GlobalOptions.ENVIRONMENT, environment)
-                            .call(() -> CommandRunner.execute(words)),
+                            .call(() -> CommandRunner.createFor(words).run(words)),
                     () -> "no end of " + List.of(words));
             return new CommandResult(code, out.toString(UTF_8), err.toString(UTF_8));
         } finally {

@@ -23,13 +23,13 @@ public final class CommandRunner {
         this.root = root;
     }
 
-    /** Runs a command line that prints to the streams of the process, and returns its exit code. */
-    public static int execute(String... args) {
-        return new CommandRunner(LakeCommand.createFor(args)).run(args);
+    /** Creates a runner for this command line alone. It prints to the streams of the process. */
+    public static CommandRunner createFor(String... args) {
+        return new CommandRunner(LakeCommand.createFor(args));
     }
 
     /** Returns the exit code. */
-    int run(String... args) {
+    public int run(String... args) {
         boolean json = Stream.of(args).takeWhile(arg -> !arg.equals("--")).anyMatch("--json"::equals);
         root.setUsageHelpAutoWidth(true)
                 .setExecutionStrategy(parsed -> AccountOption.run(

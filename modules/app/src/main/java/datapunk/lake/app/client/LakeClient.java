@@ -1,6 +1,5 @@
 package datapunk.lake.app.client;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,14 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** Client of a lake on this machine, over its API. Calls block until the answer arrives. */
 public final class LakeClient implements AutoCloseable {
-    private final HttpClient http = HttpClient.newBuilder()
-            .connectTimeout(Duration.ofSeconds(5))
-            .version(HttpClient.Version.HTTP_1_1)
-            .build();
+    private final HttpClient http;
     private final URI base;
     private final Map<String, String> credentials;
 
@@ -42,9 +40,20 @@ public final class LakeClient implements AutoCloseable {
 
     /** A client that has the local key and acts for the account with this name or ID, if one is given. */
     public LakeClient(URI base, String key, Optional<String> account) {
+        this.http = createHttpClient(base);
         this.base = base;
         this.credentials = account.map(name -> Map.of("Authorization", "Bearer " + key, "Lake-Account", encoded(name)))
                 .orElseGet(() -> Map.of("Authorization", "Bearer " + key));
+    }
+
+    /** Loading the cipher suites and the trusted certificates is slow, so plain HTTP gets an empty TLS context. */
+    private static HttpClient createHttpClient(URI base) {
+        var builder =
+                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).version(HttpClient.Version.HTTP_1_1);
+        if ("http".equals(base.getScheme())) {
+            builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+        }
+        return builder.build();
     }
 
     /** Starts an import of files and folders on this machine. @return its id */
@@ -302,7 +311,7 @@ public final class LakeClient implements AutoCloseable {
 
     private JsonObject json(byte[] body) {
         try {
-            return body.length == 0 ? new JsonObject() : new JsonObject(Buffer.buffer(body));
+            return body.length == 0 ? new JsonObject() : new JsonObject(new String(body, StandardCharsets.UTF_8));
         } catch (DecodeException e) {
             throw new LakeClientException("The server on port " + base.getPort() + " is not Datapunk Lake.", false);
         }
