@@ -39,6 +39,8 @@ export const purposes = {
   conversation_latest: 'Listet Unterhaltungen auf, die neueste zuerst.',
   conversation_month_pkey: 'Findet die monatlichen Summen einer Unterhaltung.',
   conversation_month_stream: 'Findet die Unterhaltungen eines geänderten Monats.',
+  conversation_participant_conversation: 'Findet die Beteiligten einer geänderten Unterhaltung.',
+  conversation_participant_pkey: 'Findet die Unterhaltungen mit einer Person.',
   conversation_pkey: 'Findet eine Unterhaltung.',
   conversation_total_pkey: 'Findet die Anzahl der Unterhaltungen jedes Dienstes.',
   correction_content: 'Findet die Korrekturen der Kopien eines Dokuments.',

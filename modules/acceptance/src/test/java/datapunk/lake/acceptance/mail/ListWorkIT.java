@@ -151,6 +151,17 @@ class ListWorkIT {
     }
 
     @Test
+    void theConversationsOfAPersonAreFoundWithoutReadingTheOthers() throws SQLException {
+        String aliases = "'{+491711000007,sms:Ada}'";
+        int senders = countBuffers(Chats.class, "similar_senders", aliases);
+        assertTrue(senders < 25, senders + " buffers");
+        JsonObject candidates = explain(Chats.class, "candidates", "'{}', " + aliases);
+        assertEquals(1, candidates.getInteger("Actual Rows"));
+        int buffers = countBuffers(Chats.class, "candidates", "'{}', " + aliases);
+        assertTrue(buffers < 25, buffers + " buffers");
+    }
+
+    @Test
     void documentsAreCountedWithoutALookupForEach() throws SQLException {
         lake.database().execute("""
                 set local synchronous_commit = on;

@@ -21,12 +21,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads conversations and pages of their messages. Calls block, and return texts that are not yet masked. */
 public final class Chats {
@@ -86,7 +84,7 @@ public final class Chats {
                 counts.fieldNames().stream().collect(Collectors.toMap(name -> name, counts::getLong));
         ChatApi.Filter filter = request.filter();
         if (!filter.query().isEmpty() || filter.person().isPresent()) {
-            return search(request, contacts, readHeadings(request, 0, Integer.MAX_VALUE), services);
+            return search(request, contacts, readOfPerson(request, contacts), services);
         }
         long total = filter.service()
                 .map(service -> services.getOrDefault(service, 0L))
@@ -117,58 +115,42 @@ public final class Chats {
         return search(
                 request,
                 contacts,
-                all,
+                selectOfPerson(request, contacts, all),
                 all.stream().collect(Collectors.groupingBy(Heading::service, Collectors.counting())));
     }
 
-    private Listing search(
+    /** Reads the stored conversations of the person, or all if the request names none. */
+    private List<Heading> readOfPerson(ChatApi.ListConversations request, AddressBook contacts) {
+        if (request.filter().person().orElse(null) instanceof PersonChoice.ByAliases(List<PersonId> aliases)) {
+            var person = new PersonConversations(queries, request.owner(), aliases);
+            return person.readCandidates().stream().filter(person::contains).toList();
+        }
+        return selectOfPerson(request, contacts, readHeadings(request, 0, Integer.MAX_VALUE));
+    }
+
+    private List<Heading> selectOfPerson(ChatApi.ListConversations request, AddressBook contacts, List<Heading> all) {
+        Predicate<Heading> isOfPerson = request.filter()
+                .person()
+                .<Predicate<Heading>>map(person -> switch (person) {
+                    case PersonChoice.ByCard(String id) ->
+                        PersonConversations.matchAddresses(queries, request.owner(), contacts.addressesOf(id));
+                    case PersonChoice.ByAliases(List<PersonId> aliases) ->
+                        new PersonConversations(queries, request.owner(), aliases)::contains;
+                })
+                .orElse(_ -> true);
+        return all.stream().filter(isOfPerson).toList();
+    }
+
+    private static Listing search(
             ChatApi.ListConversations request, AddressBook contacts, List<Heading> all, Map<String, Long> services) {
         ChatApi.Filter filter = request.filter();
         Predicate<String> hasWords = People.containsWords(filter.query());
         List<Heading> found = all.stream()
                 .filter(one -> filter.service().map(one.service()::equals).orElse(true))
                 .filter(one -> filter.query().isEmpty() || hasWords.test(one.searchText(contacts)))
-                .filter(filter.person()
-                        .map(person -> switch (person) {
-                            case PersonChoice.ByCard(String id) -> involving(request.owner(), contacts.addressesOf(id));
-                            case PersonChoice.ByAliases(List<PersonId> aliases) ->
-                                matchAliases(request.owner(), aliases);
-                        })
-                        .orElse(_ -> true))
                 .toList();
         return new Listing(
                 found.stream().skip(request.offset()).limit(request.limit()).toList(), found.size(), services);
-    }
-
-    /** The conversations that are with one of some addresses, or in which one of them has written. */
-    private Predicate<Heading> involving(Owner owner, Predicate<String> addresses) {
-        Set<UUID> written = queries.list("senders", row -> row, owner.shard()).await().stream()
-                .filter(row -> addresses.test(row.getString(0)))
-                .map(row -> row.getUUID(1))
-                .collect(Collectors.toSet());
-        return one -> written.contains(one.id()) || one.addresses().stream().anyMatch(addresses);
-    }
-
-    /** The same for aliases. A name counts only in its own service, and only where a message has no address. */
-    private Predicate<Heading> matchAliases(Owner owner, List<PersonId> aliases) {
-        Set<String> ids = aliases.stream().map(PersonId::text).collect(Collectors.toSet());
-        String[] names = aliases.stream()
-                .filter(alias -> alias.type() == PersonId.Type.NAME)
-                .map(alias -> alias.text().split(":", 2)[1])
-                .distinct()
-                .toArray(String[]::new);
-        Map<UUID, List<String>> senders =
-                queries.list("named_senders", row -> row, owner.shard(), names).await().stream()
-                        .collect(Collectors.groupingBy(
-                                row -> row.getUUID(1),
-                                Collectors.mapping(row -> row.getString(0), Collectors.toList())));
-        return involving(
-                        owner,
-                        address -> PersonId.parseAddress(address)
-                                .filter(id -> ids.contains(id.text()))
-                                .isPresent())
-                .or(one -> Stream.concat(one.listNames().stream(), senders.getOrDefault(one.id(), List.of()).stream())
-                        .anyMatch(name -> ids.contains(one.service() + ":" + name.strip())));
     }
 
     /** A conversation with its first message and its counts by month. */

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Gatherers;
 
-/** Keeps the list of conversations and their monthly counts. */
+/** Keeps the list of conversations, their participants and their monthly counts. */
 public final class ChatConsumer extends DayConsumer {
     private static final int VERSION = 1;
     private static final int DAYS_AT_ONCE = 5_000;
@@ -46,7 +46,9 @@ public final class ChatConsumer extends DayConsumer {
         for (List<UUID> some : changed.stream()
                 .gather(Gatherers.windowFixed(CONVERSATIONS_AT_ONCE))
                 .toList()) {
-            statements.update("chat_conversations", shard, connection.createArrayOf("uuid", some.toArray()));
+            for (String step : List.of("chat_conversations", "chat_participants")) {
+                statements.update(step, shard, connection.createArrayOf("uuid", some.toArray()));
+            }
         }
         statements.update("chat_totals", shard);
     }

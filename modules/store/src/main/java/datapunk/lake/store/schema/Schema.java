@@ -118,7 +118,8 @@ public final class Schema {
             "V103_booking_versions",
             "V104_second_factor",
             "V105_album_links",
-            "V106_selections");
+            "V106_selections",
+            "V107_conversation_participants");
 
     private Schema() {}
 

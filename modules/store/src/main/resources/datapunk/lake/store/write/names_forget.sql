@@ -10,6 +10,8 @@ with emptied as (
     delete from conversation where shard_key = (table emptied)
 ), conversation_months as (
     delete from conversation_month where shard_key = (table emptied)
+), conversation_participants as (
+    delete from conversation_participant where shard_key = (table emptied)
 ), conversation_totals as (
     delete from conversation_total where shard_key = (table emptied)
 ), device_days as (
