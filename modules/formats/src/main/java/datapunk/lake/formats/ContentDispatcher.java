@@ -36,7 +36,9 @@ final class ContentDispatcher {
     private final TemporaryFolders temporary;
     private final SteadyFile outer;
     private final StatementTables statements;
-    private Optional<FormatReader> lastReader = Optional.empty();
+
+    /** Is asked first. It starts with emails, which come as thousands of files, and whose reader declines quickly. */
+    private Optional<FormatReader> lastReader;
 
     ContentDispatcher(
             FormatReaders readers,
@@ -50,6 +52,7 @@ final class ContentDispatcher {
         this.visitor = visitor;
         this.guard = guard;
         this.statements = new StatementTables(readers, visitor);
+        this.lastReader = readers.named("eml");
     }
 
     /** Passes on one content, which is at its first byte. @param size size in bytes, or -1 when unknown */

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.archive.ArchiveLimits;
+import datapunk.lake.formats.mail.EmlReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.Zip64Mode;
@@ -47,6 +49,44 @@ final class FileWalkerTest {
         assertEquals(new Outcome.Complete(THREE.length), visitor.outcome("in.bin"));
         assertEquals(3, count(visitor));
         assertEquals(THREE.length, visitor.progress.getLast());
+    }
+
+    @Test
+    void noOtherReaderIsAskedAboutAnEmail() {
+        var asked = new AtomicInteger();
+        FormatReader other = new FormatReader() {
+            @Override
+            public String format() {
+                return "other";
+            }
+
+            @Override
+            public FormatDescription description() {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public int certainty(ContentHead head) {
+                asked.incrementAndGet();
+                return 0;
+            }
+
+            @Override
+            public void read(Content content, Sink sink) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        var walker = new FileWalker(new FormatReaders(List.of(other, new EmlReader())));
+        assertEquals(
+                "eml",
+                new RecordingVisitor()
+                        .walk(walker, SampleFiles.of("eml"))
+                        .items
+                        .getFirst()
+                        .format());
+        assertEquals(0, asked.get());
+        new RecordingVisitor().walk(walker, THREE);
+        assertEquals(1, asked.get());
     }
 
     @Test

@@ -3,6 +3,7 @@ package datapunk.lake.formats.mail;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Goes through mails line by line, where they lie in a buffer. A line of a mailbox that begins the next message
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
  */
 final class MailLines {
     private static final int BUFFER = 1 << 18;
+    /** Enough for most single emails. */
+    private static final int FIRST_BUFFER = 1 << 14;
     /** Longest piece of a line. */
     static final int LONGEST = 1 << 16;
 
@@ -17,7 +20,8 @@ final class MailLines {
 
     private final InputStream in;
     private final boolean isMailbox;
-    private final byte[] buffer = new byte[BUFFER];
+    private byte[] buffer = new byte[FIRST_BUFFER];
+    private boolean isExhausted;
     private int next;
     private int filled;
     private long offset;
@@ -90,7 +94,7 @@ final class MailLines {
     }
 
     private boolean advance() throws IOException {
-        if (filled - next < LONGEST) {
+        if (filled - next < LONGEST && !isExhausted) {
             fill();
         }
         if (next == filled) {
@@ -115,15 +119,18 @@ final class MailLines {
         return true;
     }
 
-    /** Moves what is left to the front and reads until the buffer is full. */
+    /** Moves what is left to the front and reads until the longest piece is there, or everything. */
     private void fill() throws IOException {
         System.arraycopy(buffer, next, buffer, 0, filled - next);
         offset += next;
         filled -= next;
         next = 0;
-        int n = 0;
-        while (n >= 0 && filled < LONGEST) {
-            n = in.read(buffer, filled, buffer.length - filled);
+        while (!isExhausted && filled < LONGEST) {
+            if (filled == buffer.length) {
+                buffer = Arrays.copyOf(buffer, BUFFER);
+            }
+            int n = in.read(buffer, filled, buffer.length - filled);
+            isExhausted = n < 0;
             filled += Math.max(n, 0);
         }
         boolean mark = offset == 0 && filled > 2 && buffer[0] == (byte) 0xef && buffer[1] == (byte) 0xbb;
