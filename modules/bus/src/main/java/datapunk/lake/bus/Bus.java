@@ -29,6 +29,7 @@ public final class Bus {
     private final List<CallListener> callListeners = new CopyOnWriteArrayList<>();
     private final Map<MessageConsumer<?>, String> subscriptions = new ConcurrentHashMap<>();
 
+    private final IndexPriority indexPriority = new IndexPriority(System::nanoTime);
     private final Tracing tracing;
     private final StartupWindow startup;
     private final ResultMemory results;
@@ -75,6 +76,11 @@ public final class Bus {
     /** The memory that the results of all modules share. */
     public ResultMemory results() {
         return results;
+    }
+
+    /** Whether background work should leave the processor to the word index. */
+    public IndexPriority indexPriority() {
+        return indexPriority;
     }
 
     /** Receives the end of every call. */

@@ -28,7 +28,6 @@ import io.vertx.sqlclient.Pool;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -62,12 +61,7 @@ final class MailVerticle extends VerticleBase {
     public Future<?> start() {
         Pool pool = database.pool(vertx, Purpose.MAIL, CONNECTIONS);
         var health = new HealthReporter(bus, "mail");
-        var index = new MailIndex(
-                vertx,
-                pool,
-                database.writers(1),
-                vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS),
-                health);
+        var index = new MailIndex(vertx, pool, database.writers(1), bus.indexPriority(), health);
         var directories = new Directories(pool);
         var people = new People(pool, directories);
         var threads = new Threads(pool, people);

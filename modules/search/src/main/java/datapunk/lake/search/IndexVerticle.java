@@ -2,6 +2,7 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
@@ -58,6 +59,7 @@ final class IndexVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> queue.schedule(change.owner(), AFTER_CHANGE));
+        bus.subscribe(IngestApi.FINISHED, finished -> queue.schedule(finished.owner(), Duration.ZERO));
         bus.subscribe(AccountApi.UNFENCED, account -> queue.schedule(account.owner(), Duration.ZERO));
         return queue.call(accounts::discover)
                 .onSuccess(owners -> owners.forEach(owner -> queue.schedule(owner, AFTER_CHANGE)))
@@ -74,6 +76,7 @@ final class IndexVerticle extends VerticleBase {
     /** Stops updating the index of an account and deletes it. Returns whether it had files. */
     Future<Boolean> delete(Owner owner) {
         return queue.cancel(owner, () -> {
+            bus.indexPriority().release(owner);
             requested.remove(owner);
             deferredSince.remove(owner);
             lastSeen.remove(owner);
@@ -92,7 +95,7 @@ final class IndexVerticle extends VerticleBase {
             return AFTER_CHANGE;
         }
         Head head = index.head();
-        Outcome outcome = index.words().update(queue::isStopped);
+        Outcome outcome = update(owner, index, head);
         index.words().setProblem("");
         // Points arrive all day and change no text.
         String seen = head.epoch() + " " + head.edits();
@@ -106,7 +109,20 @@ final class IndexVerticle extends VerticleBase {
         };
     }
 
+    /** Keeps the priority from one update to the next while there is more to do. */
+    private Outcome update(Owner owner, AccountIndex index, Head head) throws IOException {
+        if (AccountIndex.hasPriority(head)) {
+            bus.indexPriority().claim(owner);
+        }
+        Outcome outcome = index.words().update(queue::isStopped);
+        if (outcome != Outcome.MORE) {
+            bus.indexPriority().release(owner);
+        }
+        return outcome;
+    }
+
     private Duration failed(Owner owner, Throwable failure) {
+        bus.indexPriority().release(owner);
         if (failure instanceof FaultException e && e.fault().code().equals(SqlFaults.AWAY)) {
             return WHILE_DATABASE_IS_DOWN;
         }

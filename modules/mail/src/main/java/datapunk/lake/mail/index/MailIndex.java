@@ -1,6 +1,7 @@
 package datapunk.lake.mail.index;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.IndexPriority;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.account.AccountApi;
@@ -24,8 +25,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Keeps the derived tables up to date. While an import is running it waits, unless somebody is reading email. Its state
- * is confined to one event loop.
+ * Keeps the derived tables up to date. It waits for a running import and then for the word index, unless somebody is
+ * reading email. Its state is confined to one event loop.
  */
 public final class MailIndex {
     private static final Logger LOG = Logger.getLogger(MailIndex.class.getName());
@@ -39,6 +40,7 @@ public final class MailIndex {
     private final Queries queries;
     private final WriteConnections connections;
     private final WorkerExecutor worker;
+    private final IndexPriority priority;
     private final HealthReporter health;
     private final Map<Owner, String> problems = new HashMap<>();
     private final Map<Owner, Long> timers = new HashMap<>();
@@ -47,13 +49,14 @@ public final class MailIndex {
 
     private record Backlog(boolean isBehind, boolean isImporting, boolean isFenced) {}
 
-    /** An index that writes on this worker. */
+    /** An index that writes on a worker of its own. */
     public MailIndex(
-            Vertx vertx, Pool pool, WriteConnections connections, WorkerExecutor worker, HealthReporter health) {
+            Vertx vertx, Pool pool, WriteConnections connections, IndexPriority priority, HealthReporter health) {
         this.vertx = vertx;
         this.queries = new Queries(pool, MailIndex.class);
         this.connections = connections;
-        this.worker = worker;
+        this.worker = vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS);
+        this.priority = priority;
         this.health = health;
         reportHealth();
     }
@@ -67,7 +70,7 @@ public final class MailIndex {
     public Future<Boolean> catchUp(Owner owner) {
         return backlog(owner)
                 .compose(backlog -> backlog.isBehind() && !backlog.isFenced()
-                        ? update(owner)
+                        ? update(owner, REQUEST_WAIT)
                                 .timeout(REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                                 .recover(error -> error instanceof TimeoutException
                                         ? Future.succeededFuture(false)
@@ -93,12 +96,16 @@ public final class MailIndex {
             if (backlog.isFenced()) {
                 return;
             }
-            if (backlog.isBehind() && (backlog.isImporting() || running.containsKey(owner))) {
+            if (backlog.isBehind() && (shouldYield(owner, backlog) || running.containsKey(owner))) {
                 changed(owner);
             } else if (backlog.isBehind()) {
-                update(owner);
+                update(owner, Duration.ZERO);
             }
         });
+    }
+
+    private boolean shouldYield(Owner owner, Backlog backlog) {
+        return backlog.isImporting() || priority.isClaimed(owner);
     }
 
     private Future<Backlog> backlog(Owner owner) {
@@ -136,15 +143,15 @@ public final class MailIndex {
                         () -> health.update(Status.UP, "Email threads are updated as emails arrive."));
     }
 
-    /** Joins the update that is running, or starts one. */
-    private Future<Boolean> update(Owner owner) {
+    /** Joins the update that is running, or starts one that does not yield while somebody waits. */
+    private Future<Boolean> update(Owner owner, Duration wait) {
         Future<Boolean> current = running.get(owner);
         if (current != null) {
             return current;
         }
         Promise<Boolean> done = Promise.promise();
         running.put(owner, done.future());
-        step(owner, done, System.nanoTime() + REQUEST_WAIT.toNanos());
+        step(owner, done, System.nanoTime() + wait.toNanos());
         return done.future().andThen(result -> {
             running.remove(owner);
             if (result.failed() && !isStopped) {
@@ -155,7 +162,7 @@ public final class MailIndex {
         });
     }
 
-    /** Applies one batch after another. During an import it pauses once nobody is waiting any more. */
+    /** Applies one batch after another. It yields once nobody is waiting any more. */
     private void step(Owner owner, Promise<Boolean> done, long waitedUntil) {
         worker.executeBlocking(() -> apply(owner), false)
                 .compose(_ -> backlog(owner))
@@ -170,7 +177,7 @@ public final class MailIndex {
                 .onSuccess(backlog -> {
                     if (!backlog.isBehind()) {
                         done.complete(true);
-                    } else if (isStopped || (backlog.isImporting() && System.nanoTime() - waitedUntil > 0)) {
+                    } else if (isStopped || (shouldYield(owner, backlog) && System.nanoTime() - waitedUntil > 0)) {
                         changed(owner);
                         done.complete(false);
                     } else {

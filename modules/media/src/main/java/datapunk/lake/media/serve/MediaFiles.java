@@ -45,6 +45,7 @@ public final class MediaFiles {
         return find(item)
                 .or(() -> {
                     if (isLocating(item.owner())) {
+                        workspace.bus().indexPriority().overrule(item.owner());
                         throw MediaFaults.PENDING.exception();
                     }
                     return find(item); // The scan may have ended since the first lookup.

@@ -253,6 +253,10 @@ final class ImportScan {
         if (files.size() >= ROWS_AT_ONCE) {
             flush();
         }
+        if (location.isMail()) {
+            // Locating an email means parsing it again, and its text is shown without that.
+            workspace.bus().indexPriority().await(owner);
+        }
     }
 
     private static String digest(Texts email) {

@@ -21,6 +21,9 @@ public final class AccountIndex {
 
     private static final long SHORT_BACKLOG_DURING_IMPORT = 2_000;
 
+    /** Fewer items are indexed too quickly to hold other work back for them. */
+    private static final long PRIORITY_BACKLOG = 2_000;
+
     private final Feed feed;
     private final WordIndex words;
     private final DerivedIndex derived;
@@ -56,6 +59,11 @@ public final class AccountIndex {
     /** Whether the backlog was long when last read, and still is. Words then come before any work on embeddings. */
     public boolean isFarBehind() throws IOException {
         return wasFarBehind && head().backlog() > SHORT_BACKLOG;
+    }
+
+    /** Whether so many items are left to index that embedding and other background work should wait. */
+    public static boolean hasPriority(Head head) {
+        return head.backlog() > PRIORITY_BACKLOG;
     }
 
     /** A snapshot for a search, which has the latest commit unless indexing it takes long. */

@@ -41,9 +41,12 @@ final class IndexUpdate {
     /** An update ends with the first batch after this time, so that its results appear and other accounts get a turn. */
     private static final Duration SLICE = Duration.ofSeconds(30);
 
-    private static final Duration FIRST_SLICE = Duration.ofSeconds(5);
-
     private static final int BATCH_ITEMS = 50_000;
+
+    /** An empty index finds nothing, so its first update is short, and has batches that fit into it. */
+    private static final Duration FIRST_SLICE = Duration.ofSeconds(2);
+
+    private static final int FIRST_BATCH_ITEMS = 2_000;
 
     private final Feed feed;
     private final IndexReader before;
@@ -71,10 +74,11 @@ final class IndexUpdate {
 
     private Watermark follow(Watermark start) throws IOException {
         long generation = head.generation();
-        long deadline = System.nanoTime() + (before.maxDoc() == 0 ? FIRST_SLICE : SLICE).toNanos();
+        boolean isFirst = before.maxDoc() == 0;
+        long deadline = System.nanoTime() + (isFirst ? FIRST_SLICE : SLICE).toNanos();
         Watermark done = start;
         while (System.nanoTime() - deadline < 0) {
-            List<ChangedDay> batch = batch(feed.changes(done, generation));
+            List<ChangedDay> batch = batch(feed.changes(done, generation), isFirst ? FIRST_BATCH_ITEMS : BATCH_ITEMS);
             if (batch.isEmpty()) {
                 return Watermark.after(generation);
             }
@@ -86,9 +90,9 @@ final class IndexUpdate {
         return done;
     }
 
-    private static List<ChangedDay> batch(List<ChangedDay> days) {
+    private static List<ChangedDay> batch(List<ChangedDay> days, int limit) {
         int size = 0;
-        for (long items = 0; size < days.size() && items < BATCH_ITEMS; size++) {
+        for (long items = 0; size < days.size() && items < limit; size++) {
             items += days.get(size).items();
         }
         return days.subList(0, size);

@@ -52,6 +52,9 @@ public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedd
             return Outcome.DONE;
         }
         try (IndexSnapshot snapshot = index.forBackground()) {
+            if (AccountIndex.hasPriority(snapshot.head())) {
+                return Outcome.WAIT;
+            }
             Coverage coverage = vectors.coverage(snapshot.reader());
             Coverage.Progress progress = coverage.progress();
             BitSet orphans = progress.orphans(loaded.stored());
