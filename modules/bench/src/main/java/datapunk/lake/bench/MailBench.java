@@ -4,7 +4,6 @@ import datapunk.lake.bench.mail.MailCopies;
 import datapunk.lake.bench.mail.Notmuch;
 import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
-import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.testkit.MailCorpus;
 import io.vertx.core.buffer.Buffer;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,41 +61,29 @@ final class MailBench extends ServerBench {
         }
     }
 
-    /** Watches the status, because a search would make the lake update its index sooner. */
+    /** Asks nothing about search during the import, because that would make the lake start indexing sooner. */
     private void importUntilFound(LakeProcess lake, MailCopies emails) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        StartedImport started = lake.importFile(isMbox ? emails.mbox() : emails.maildir());
-        CompletableFuture<Double> firstResults = null;
-        boolean isStored = false;
-        while (true) {
-            if (!isStored && isStored(lake.ledger(started), emails)) {
-                isStored = true;
-                put("stored_s", countSeconds(start));
-            }
-            JsonObject words = lake.json("/api/search/status", lake.key()).getJsonObject("words");
-            if (firstResults == null && words.getLong("indexed") > 0) {
-                firstResults = timeFirstResults(lake, start);
-            }
-            if (isStored && firstResults != null && words.getLong("pending") == 0) {
-                put("first_results_s", firstResults.join());
-                checkAllAreFound(lake, emails);
-                return;
-            }
-            if (countSeconds(start) > LIMIT.toSeconds()) {
-                throw new IOException("Indexing has not ended: " + words);
-            }
-            lake.pause(POLL_MILLIS);
-        }
-    }
-
-    private static boolean isStored(JsonObject ledger, MailCopies emails) throws IOException {
-        if (LakeProcess.isRunning(ledger)) {
-            return false;
-        }
+        JsonObject ledger = lake.awaitEnd(lake.importFile(isMbox ? emails.mbox() : emails.maildir()));
+        put("stored_s", countSeconds(start));
         if (!"done".equals(ledger.getString("status")) || ledger.getLong("stored") != emails.count()) {
             throw new IOException("The import did not store " + emails.count() + " emails: " + ledger);
         }
-        return true;
+        awaitWords(lake, start, words -> words.getLong("indexed") > 0);
+        CompletableFuture<Double> firstResults = timeFirstResults(lake, start);
+        awaitWords(lake, start, words -> words.getLong("pending") == 0);
+        checkAllAreFound(lake, emails);
+        put("first_results_s", firstResults.join());
+    }
+
+    private static void awaitWords(LakeProcess lake, long start, Predicate<JsonObject> condition)
+            throws IOException, InterruptedException {
+        while (!condition.test(lake.json("/api/search/status", lake.key()).getJsonObject("words"))) {
+            if (countSeconds(start) > LIMIT.toSeconds()) {
+                throw new IOException("Indexing has not ended.");
+            }
+            lake.pause(POLL_MILLIS);
+        }
     }
 
     private static CompletableFuture<Double> timeFirstResults(LakeProcess lake, long start) {
