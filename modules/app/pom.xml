@@ -200,42 +200,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>commit</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/commit.sh</argument>
-              </arguments>
-              <outputFile>${project.build.outputDirectory}/META-INF/lake-commit.txt</outputFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>licences</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${licences.skip}</skip>
-              <executable>node</executable>
-              <arguments>
-                <argument>${project.basedir}/../../webroot/licences/java.js</argument>
-                <argument>${project.build.directory}/licences</argument>
-                <argument>${project.build.outputDirectory}/META-INF/licences.json</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -332,6 +296,60 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/commit.sh</argument>
+              </arguments>
+              <outputFile>${project.build.outputDirectory}/META-INF/lake-commit.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>licences</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${licences.skip}</skip>
+              <executable>node</executable>
+              <arguments>
+                <argument>${project.basedir}/../../webroot/licences/java.js</argument>
+                <argument>${project.build.directory}/licences</argument>
+                <argument>${project.build.outputDirectory}/META-INF/licences.json</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- It changes the finished jar, so this plugin must be listed after the shade plugin. -->
+          <execution>
+            <id>upgrade-picocli</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${lake.jar.skip}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/../../tools/release/UpgradeClassFiles.java</argument>
+                <argument>${project.build.directory}/lake.jar</argument>
+                <argument>picocli</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

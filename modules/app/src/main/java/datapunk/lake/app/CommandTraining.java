@@ -27,7 +27,7 @@ public final class CommandTraining {
     private CommandTraining() {}
 
     /** Takes an empty folder. Fails if any command does. */
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void main(String[] args) throws IOException {
         byte[] response = readResponse();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {

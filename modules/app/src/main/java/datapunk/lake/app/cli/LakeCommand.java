@@ -37,6 +37,7 @@ import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.cli.share.ShareCommand;
 import datapunk.lake.app.cli.sources.SourcesCommand;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -117,7 +118,10 @@ public final class LakeCommand extends RootCommand {
 
     /** Builds the root command with only the subcommand of this name, if there is one. */
     static Optional<CommandLine> createOnly(String name) {
+        // A class is named after its command, which saves reading the annotations of the others.
+        String prefix = name.replace("-", "");
         return Stream.of(LakeCommand.class.getAnnotation(Command.class).subcommands())
+                .filter(type -> type.getSimpleName().toLowerCase(Locale.ROOT).startsWith(prefix))
                 .filter(type -> type.getAnnotation(Command.class).name().equals(name))
                 .findFirst()
                 .map(type -> new CommandLine(new RootCommand()).addSubcommand(new CommandLine(type)));

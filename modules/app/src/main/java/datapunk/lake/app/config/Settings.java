@@ -153,7 +153,7 @@ public final class Settings {
     }
 
     private Optional<Path> dataOf(Source source, Path program) {
-        Path base = source.equals(sources.getFirst()) ? Path.of("") : program;
+        Path base = source.name().equals(sources.getFirst().name()) ? Path.of("") : program;
         return Optional.ofNullable(source.values().get(Setting.DATA.key()))
                 .filter(text -> !text.isEmpty())
                 .map(text -> path(Setting.DATA.key(), text, base));

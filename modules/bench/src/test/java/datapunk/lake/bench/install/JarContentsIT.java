@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -12,8 +13,10 @@ import org.junit.jupiter.api.Test;
 /** What the jar has of the libraries with native code. */
 class JarContentsIT {
 
+    private static final String JAR = System.getProperty("lake.jar", "../app/target/lake.jar");
+
     private static List<String> files(String pattern) throws IOException {
-        try (var jar = new ZipFile(System.getProperty("lake.jar", "../app/target/lake.jar"))) {
+        try (var jar = new ZipFile(JAR)) {
             return jar.stream()
                     .filter(entry -> !entry.isDirectory())
                     .map(ZipEntry::getName)
@@ -30,6 +33,14 @@ class JarContentsIT {
                         "ai/djl/huggingface/tokenizers/jni/CharSpan.class",
                         "ai/djl/huggingface/tokenizers/jni/TokenizersLibrary.class"),
                 files(".*(ai.djl|dev/langchain4j).*"));
+    }
+
+    @Test
+    void hasPicocliInAFormatThatTheAotCacheAccepts() throws IOException {
+        try (var jar = new ZipFile(JAR)) {
+            byte[] bytes = jar.getInputStream(jar.getEntry("picocli/CommandLine.class")).readAllBytes();
+            assertEquals(ClassFile.JAVA_8_VERSION, ClassFile.of().parse(bytes).majorVersion());
+        }
     }
 
     @Test

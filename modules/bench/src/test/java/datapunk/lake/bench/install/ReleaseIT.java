@@ -80,6 +80,31 @@ class ReleaseIT {
         }
     }
 
+    @Test
+    void commandsUseTheirAotCacheAndWorkWithADamagedStaleOrUnwritableOne() throws Exception {
+        String fromCache = "grep -q 'SearchCommand source: shared objects file' loaded.log";
+        String search = "rm -f loaded.log; LAKE_JVM=-Xlog:class+load:file=loaded.log ./lake search hotel";
+        Files.writeString(home.resolve("config/lake.properties"), "lake.data = my lake\n");
+        try (var shell = new UserShell(home)) {
+            shell.start("./lake up", "Ctrl-C");
+            shell.run(0, "until [ -f 'my lake'/cache/java/commands/*.aot ]; do sleep 1; done");
+
+            String output = shell.run(0, "export LAKE_HEAP=300m; " + search + " && " + fromCache);
+
+            String damage = "dd if=/dev/zero bs=1M seek=1 count=1 conv=notrunc status=none of=";
+            shell.run(0, "cd 'my lake'/cache/java/commands && cp *.aot whole && " + damage + "$(ls *.aot)");
+            assertEquals(output, shell.run(0, search + " && ! " + fromCache), "damaged");
+
+            shell.run(0, "touch -d yesterday lake.jar && cd 'my lake'/cache/java/commands && cp whole *.aot");
+            assertEquals(output, shell.run(0, search + " && ! " + fromCache), "stale");
+
+            shell.run(0, "./lake stop && rm -r 'my lake'/cache/java && touch 'my lake'/cache/java");
+            shell.start("./lake up", "Ctrl-C");
+            assertEquals(output, shell.run(0, search + " && ! " + fromCache), "unwritable");
+            shell.run(0, "./lake stop");
+        }
+    }
+
     /** No container engine is needed: the servers are local, and only their addresses differ from the Compose file. */
     @Test
     void theContainerEntryPointRunsWithTheEnvironmentOfTheComposeFile() throws Exception {
