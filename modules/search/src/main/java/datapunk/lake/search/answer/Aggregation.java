@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies an operation to facts that arrive in any order. It keeps only sums and the records that it may return. */
 final class Aggregation {
@@ -49,10 +50,12 @@ final class Aggregation {
     private final int offset;
     private final int limit;
     private final Comparator<Fact> order;
+    private final boolean keepsRecords;
     private final Queue<Fact> kept;
     private final FactTally total;
     private final GroupTallies groups;
     private final NavigableMap<LocalDate, Fact> latestDays = new TreeMap<>();
+    private @Nullable LocalDate previousDay;
     private int dated;
     private int withoutValue;
 
@@ -79,6 +82,11 @@ final class Aggregation {
                 Comparator.<Fact>comparingDouble(fact -> fact.measure(measure)).thenComparing(OLDEST_FIRST);
             default -> OLDEST_FIRST.reversed();
         };
+        keepsRecords = switch (query.operation()) {
+            case COUNT, TOTAL, AVERAGE, RANK, COMPARE -> false;
+            case AT, LIST, FIRST, LAST, NEXT -> true;
+            case LARGEST, SMALLEST -> query.by().isEmpty();
+        };
         kept = new PriorityQueue<>(order.reversed());
     }
 
@@ -87,7 +95,7 @@ final class Aggregation {
             withoutValue++;
             return;
         }
-        if (fact.isDated() && query.operation() != Operation.RANK) {
+        if (keepsRecords && fact.isDated()) {
             keep(fact);
         }
         if (Double.isNaN(fact.measure(measure))) {
@@ -99,9 +107,12 @@ final class Aggregation {
         }
         total.add(fact);
         groups.add(fact);
-        latestDays.putIfAbsent(fact.day(), fact);
-        if (latestDays.size() > SHOWN) {
-            latestDays.pollFirstEntry();
+        if (!fact.day().equals(previousDay)) {
+            previousDay = fact.day();
+            latestDays.putIfAbsent(fact.day(), fact);
+            if (latestDays.size() > SHOWN) {
+                latestDays.pollFirstEntry();
+            }
         }
     }
 

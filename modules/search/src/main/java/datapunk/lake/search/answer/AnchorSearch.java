@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -123,10 +122,12 @@ final class AnchorSearch {
                 "This is known only by the day, and the anchor is shorter. Use the relation `same-day`.");
         times.add(anchor);
         count++;
-        hasOneName &= latest.isEmpty() || findLatest().name().equals(anchor.name());
-        firstDay = Collections.min(List.of(firstDay, anchor.firstDay()));
-        lastDay = Collections.max(List.of(lastDay, anchor.lastDay()));
-        latest.putIfAbsent(start, anchor);
+        hasOneName = hasOneName && (latest.isEmpty() || findLatest().name().equals(anchor.name()));
+        firstDay = anchor.firstDay().isBefore(firstDay) ? anchor.firstDay() : firstDay;
+        lastDay = anchor.lastDay().isAfter(lastDay) ? anchor.lastDay() : lastDay;
+        if (latest.size() < AnswerEngine.MAX_CANDIDATES || start > latest.firstKey()) {
+            latest.putIfAbsent(start, anchor);
+        }
         if (latest.size() > AnswerEngine.MAX_CANDIDATES) {
             latest.pollFirstEntry();
         }

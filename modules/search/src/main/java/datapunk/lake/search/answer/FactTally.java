@@ -40,7 +40,9 @@ final class FactTally {
 
     void add(Fact fact) {
         records++;
-        photoDays.addAll(fact.photoDays());
+        if (!fact.photoDays().isEmpty()) {
+            photoDays.addAll(fact.photoDays());
+        }
         if (!countsDays || days.add(fact.day())) {
             sum += fact.measure(measure);
         }

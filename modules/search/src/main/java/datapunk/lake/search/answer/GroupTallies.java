@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One tally for each town, month or other group of a question. */
 final class GroupTallies {
@@ -26,6 +27,8 @@ final class GroupTallies {
     private final HistoryQuery query;
     private final Quantity quantity;
     private final Map<String, Group> groups = new HashMap<>();
+    private @Nullable LocalDate previousDay;
+    private List<Label> previousLabels = List.of();
 
     private record Group(Label label, FactTally tally) {}
 
@@ -38,11 +41,24 @@ final class GroupTallies {
     }
 
     void add(Fact fact) {
-        for (Label label : query.by().map(fact::label).orElse(List.of())) {
+        for (Label label : listLabels(fact)) {
             open(label).tally().add(fact);
             QueryValidator.require(
                     groups.size() <= MAX_GROUPS, "There are more than 100,000 groups. Choose a shorter period.");
         }
+    }
+
+    /** The groups of the calendar are formatted once for successive facts of a day. */
+    private List<Label> listLabels(Fact fact) {
+        Grouping by = query.by().orElse(null);
+        if (by == null) {
+            return List.of();
+        }
+        if (!fact.day().equals(previousDay) || !(by.isInterval() || by == Grouping.WEEKDAY)) {
+            previousDay = fact.day();
+            previousLabels = fact.label(by);
+        }
+        return previousLabels;
     }
 
     private Group open(Label label) {

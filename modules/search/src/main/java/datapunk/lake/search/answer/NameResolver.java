@@ -93,8 +93,8 @@ final class NameResolver {
                 .build();
         Set<String> spellings = new HashSet<>();
         data.openIndex().forEach(query, document -> {
-            Play play = document.play().toPlay(document.key().id(), 0, 0);
-            spellings.add(isTrack ? play.entry().title() : play.artist());
+            IndexedPlay.Names play = document.readPlayNames();
+            spellings.add(isTrack ? play.title() : Play.nameArtist(play.artist()));
         });
         Map<String, String> names = new TreeMap<>();
         spellings.stream().sorted().forEach(name -> names.putIfAbsent(Tokens.normalise(name), name));

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.search.index.IndexedActivity.Origin;
 import datapunk.lake.search.text.Language;
+import datapunk.lake.timeline.entry.Scrobble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -161,13 +162,19 @@ public final class Columns {
         return millis.advanceExact(doc) ? millis.longValue() : 0;
     }
 
-    /** What was played, for a document that {@link IndexedPlay#matchPeriod} finds. */
-    public IndexedPlay play() throws IOException {
+    /** Reads what was played, for a document that {@link IndexedPlay#matchPeriod} finds. */
+    public IndexedPlay.Names readPlayNames() throws IOException {
         plays.advanceExact(doc);
-        return IndexedPlay.decode(plays.binaryValue());
+        return IndexedPlay.decodeNames(plays.binaryValue());
     }
 
-    /** See {@link IndexedPlay#mayBeCopy}. */
+    /** Reads how such a play was scrobbled. */
+    public Scrobble readScrobble() throws IOException {
+        plays.advanceExact(doc);
+        return IndexedPlay.decodeScrobble(plays.binaryValue());
+    }
+
+    /** Whether only the store can tell if such a play repeats another record at a wrong time. */
     public boolean mayBeCopy() throws IOException {
         plays.advanceExact(doc);
         return IndexedPlay.decodeMayBeCopy(plays.binaryValue());

@@ -2,15 +2,10 @@ package datapunk.lake.search.index;
 
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.kind.Medium;
-import datapunk.lake.timeline.entry.Entry;
-import datapunk.lake.timeline.entry.Play;
 import datapunk.lake.timeline.entry.Scrobble;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.LongPoint;
 import org.apache.lucene.index.IndexableField;
@@ -18,17 +13,20 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * What the index has of one source's record of a play of audio, besides its time and length.
- *
- * @param mayBeCopy whether only the store can tell if it repeats another record at a wrong time
+ * What the index has of one source's record of a play of audio, besides its time and length. It is one value with seven
+ * parts: the source, the medium, whether it may be a copy, the client and the track's length, the artist and the title.
  */
-public record IndexedPlay(
-        String source, Medium medium, boolean mayBeCopy, Scrobble scrobble, String artist, String title) {
+public final class IndexedPlay {
     /** The field that only plays of audio have. */
     public static final String FIELD = "play";
 
     /** The top lists compare this many characters of a name. */
     private static final int MAX_NAME = 300;
+
+    /** The artist and the title, as the source writes them. */
+    public record Names(String artist, String title) {}
+
+    private IndexedPlay() {}
 
     /** Matches the plays whose stored time is in a period. */
     public static Query matchPeriod(Period period) {
@@ -52,29 +50,32 @@ public record IndexedPlay(
         fields.add(new BinaryDocValuesField(FIELD, new BytesRef(value)));
     }
 
-    /** Reads only {@link #mayBeCopy}, which is the third part. */
+    /** Reads only the third part. */
     static boolean decodeMayBeCopy(BytesRef value) {
-        int at = value.offset;
-        for (int separators = 0; separators < 2; at++) {
-            separators += value.bytes[at] == 0 ? 1 : 0;
+        return value.bytes[skipParts(value.bytes, value.offset, 2)] != 0;
+    }
+
+    /** Reads only the last two parts. */
+    static Names decodeNames(BytesRef value) {
+        int artist = skipParts(value.bytes, value.offset, 5);
+        int title = skipParts(value.bytes, artist, 1);
+        return new Names(
+                new String(value.bytes, artist, title - 1 - artist, StandardCharsets.UTF_8),
+                new String(value.bytes, title, value.offset + value.length - title, StandardCharsets.UTF_8));
+    }
+
+    private static int skipParts(byte[] bytes, int start, int parts) {
+        int at = start;
+        for (int separators = 0; separators < parts; at++) {
+            separators += bytes[at] == 0 ? 1 : 0;
         }
-        return value.bytes[at] != 0;
+        return at;
     }
 
-    static IndexedPlay decode(BytesRef value) {
-        String[] parts = new String(value.bytes, value.offset, value.length, StandardCharsets.UTF_8).split("\0", 7);
-        var scrobble = new Scrobble(parts[3], parts[4].isEmpty() ? 0 : Long.parseLong(parts[4]));
-        return new IndexedPlay(
-                parts[0], Medium.of(parts[1]).orElseThrow(), !parts[2].isEmpty(), scrobble, parts[5], parts[6]);
-    }
-
-    /** Returns it in the form in which the records of a play are matched. */
-    public Play toPlay(UUID id, long start, long length) {
-        return new Play(
-                new Entry(id, source, ObservationKind.WATCH, start, start + length, title, ""),
-                medium,
-                artist,
-                scrobble);
+    /** Reads only the fourth and fifth part. */
+    static Scrobble decodeScrobble(BytesRef value) {
+        String[] parts = value.utf8ToString().split("\0", 6);
+        return new Scrobble(parts[3], parts[4].isEmpty() ? 0 : Long.parseLong(parts[4]));
     }
 
     /** Returns a name as the top lists have it. */

@@ -7,7 +7,7 @@ import datapunk.lake.search.index.Participant;
 import datapunk.lake.search.index.Participant.Role;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,14 +107,17 @@ public final class ExchangeReader {
             isSent |= role.isSender() ? party.isUser() : party.participant().isChatOrPhoto() && !party.isUser();
             isBulk |= role == Role.BULK_SENDER;
         }
-        Set<Partner> partners = new LinkedHashSet<>();
+        List<Partner> partners = new ArrayList<>(1);
         for (Party party : parties) {
             if (!party.isUser() && party.participant().role().isSender() != isSent) {
                 partners.addAll(party.partners());
             }
         }
         return new Exchange(
-                parties.getFirst().participant().source(), isSent, isBulk && !isSent, List.copyOf(partners));
+                parties.getFirst().participant().source(),
+                isSent,
+                isBulk && !isSent,
+                partners.size() < 2 ? partners : partners.stream().distinct().toList());
     }
 
     private Optional<Party> identify(Participant participant) {

@@ -1,9 +1,12 @@
 package datapunk.lake.search.subject;
 
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.Medium;
 import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.IndexedActivity;
+import datapunk.lake.search.index.IndexedPlay;
+import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.Play;
 import datapunk.lake.timeline.entry.PlayRecord;
 import datapunk.lake.timeline.entry.Scrobble;
@@ -13,7 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One source's record, with the number of its document. The ID and artist of audio are rarely needed, and read on demand. */
+/** One source's record, with the number of its document. The ID and names of audio are rarely needed, and read on demand. */
 public final class Activity implements PlayRecord {
     private final int doc;
     private final IndexedActivity facts;
@@ -23,7 +26,7 @@ public final class Activity implements PlayRecord {
     private final long start;
     private final long end;
     private @Nullable UUID id;
-    private @Nullable String artist;
+    private IndexedPlay.@Nullable Names names;
 
     /** Only {@link ActivityScan#readPage} sets it. */
     long version;
@@ -38,6 +41,34 @@ public final class Activity implements PlayRecord {
         stored = columns.time(0);
         isWallClock = columns.isWallClock();
         id = isAudio() ? null : columns.key().id();
+    }
+
+    /** Reads the ID and the names of audio at once, which is much faster than on demand. */
+    void readNames(Columns columns) throws IOException {
+        names = columns.readPlayNames();
+        id = columns.key().id();
+    }
+
+    /** Returns audio as a play with its names. */
+    Play toPlay() {
+        return new Play(
+                new Entry(
+                        id(),
+                        source(),
+                        ObservationKind.WATCH,
+                        start,
+                        end,
+                        loadNames().title(),
+                        ""),
+                facts.origin().medium().orElseThrow(),
+                loadNames().artist(),
+                Scrobble.UNKNOWN);
+    }
+
+    /** Returns it in the form in which other records than plays are merged. A hash stands for its title and address. */
+    Entry toEntry() {
+        String likeness = facts.likeness() == 0 ? "" : Long.toHexString(facts.likeness());
+        return new Entry(id(), source(), facts.origin().kind(), start, end, likeness, likeness);
     }
 
     /** The number of its document. */
@@ -92,12 +123,15 @@ public final class Activity implements PlayRecord {
 
     @Override
     public String artist() {
+        return isAudio() ? Play.nameArtist(loadNames().artist()) : "";
+    }
+
+    private IndexedPlay.Names loadNames() {
         try {
-            if (artist == null) {
-                artist =
-                        isAudio() ? Play.nameArtist(snapshot.columns(doc).play().artist()) : "";
+            if (names == null) {
+                names = snapshot.columns(doc).readPlayNames();
             }
-            return artist;
+            return names;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -106,7 +140,7 @@ public final class Activity implements PlayRecord {
     @Override
     public Optional<Scrobble> findScrobble() {
         try {
-            return isAudio() ? Optional.of(snapshot.columns(doc).play().scrobble()) : Optional.empty();
+            return isAudio() ? Optional.of(snapshot.columns(doc).readScrobble()) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,7 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -70,12 +71,16 @@ public final class ActivityScan {
     private final Selection selection;
     private final Query wanted;
     private final Consumer<List<Activity>> consumer;
-    private final IdentityHashMap<Entry, Activity> waiting = new IdentityHashMap<>();
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<Activity> entries = new ArrayList<>();
     private final List<Activity> plays = new ArrayList<>();
     private boolean needsVersions;
+    private boolean readsNamedPlays;
+    private CompletableFuture<Void> turnStart = CompletableFuture.completedFuture(null);
     private @Nullable Predicate<Origin> isShown;
     private @Nullable Set<Object> copies;
+
+    /** A batch can be read at any time, but passed on only from the start of its turn. */
+    private record Turn(Period batch, CompletableFuture<Void> start, CompletableFuture<Void> end) {}
 
     /** The consumer gets all records of one thing at once, the most exact first. Services and skips are not checked. */
     public ActivityScan(CallerData data, Selection selection, Consumer<List<Activity>> consumer) {
@@ -122,18 +127,38 @@ public final class ActivityScan {
         return origins.stream().anyMatch(readChoice(data));
     }
 
-    /** Reads some {@link Batches} in any order. The threads take turns to call the consumer and to ask the database. */
+    /**
+     * Reads some {@link Batches} on two threads. They take turns to call the consumer, which gets the latest batch first,
+     * so that its result does not depend on their timing.
+     */
     public void readDated(Predicate<Period> isWanted) throws IOException {
-        var batches = new ConcurrentLinkedQueue<>(
-                planBatches().stream().filter(isWanted).toList());
+        var turns = new ConcurrentLinkedQueue<Turn>();
+        CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
+        for (Period batch : planBatches().stream().filter(isWanted).toList()) {
+            var turn = new Turn(batch, previous, new CompletableFuture<>());
+            turns.add(turn);
+            previous = turn.end();
+        }
         Callable<ActivityScan> task = () -> {
             var scan = new ActivityScan(data, selection, wanted, consumer);
-            for (Period batch = batches.poll(); batch != null; batch = batches.poll()) {
-                scan.readBatch(batch);
+            scan.readsNamedPlays = readsNamedPlays;
+            for (Turn turn = turns.poll(); turn != null; turn = turns.poll()) {
+                try {
+                    scan.turnStart = turn.start();
+                    scan.readBatch(turn.batch());
+                } finally {
+                    turn.end().complete(null);
+                }
             }
             return scan;
         };
-        TASKS.invokeAll(Collections.nCopies(Math.clamp(batches.size(), 1, THREADS), task));
+        TASKS.invokeAll(Collections.nCopies(Math.clamp(turns.size(), 1, THREADS), task));
+    }
+
+    /** Reads the plays of audio with their IDs and names, the latest first. */
+    void readNamedPlays() throws IOException {
+        readsNamedPlays = true;
+        readDated(_ -> true);
     }
 
     /** Reads the records without a time, unless a period is selected. */
@@ -164,6 +189,9 @@ public final class ActivityScan {
         long start = isLocal ? WallClock.toInstant(stored, data.asker().zone()) : stored;
         var record = new Activity(snapshot, doc, start, columns);
         record.version = needsVersions ? columns.version() : 0;
+        if (readsNamedPlays) {
+            record.readNames(columns);
+        }
         return record;
     }
 
@@ -184,13 +212,7 @@ public final class ActivityScan {
         Origin origin = record.facts().origin();
         Medium medium = origin.medium().orElse(null);
         if (medium == null) {
-            String likeness = record.facts().likeness() == 0
-                    ? ""
-                    : Long.toHexString(record.facts().likeness());
-            var entry = new Entry(
-                    record.id(), origin.source(), origin.kind(), record.start(), record.end(), likeness, likeness);
-            waiting.put(entry, record);
-            entries.add(entry);
+            entries.add(record);
         } else if (medium.isAudio()) {
             if (EXACT_SOURCES.contains(origin.source())
                     || !columns.mayBeCopy()
@@ -237,8 +259,7 @@ public final class ActivityScan {
         record Phase(UUID id, long remainder) {}
         Map<Phase, Long> previous = new HashMap<>();
         var suspects = new LongSummaryStatistics();
-        entries.sort(Comparator.comparingLong(Entry::start));
-        for (Entry entry : entries) {
+        for (Activity entry : entries) {
             Long before = previous.put(new Phase(entry.id(), entry.start() % QUARTER_HOUR), entry.start());
             if (before != null && before < entry.start() && entry.start() - before < Fix.DAY) {
                 suspects.accept(before);
@@ -257,24 +278,43 @@ public final class ActivityScan {
     }
 
     private void merge(Period batch) throws IOException {
+        entries.sort(Comparator.comparingLong(Activity::start));
         removeAmbiguousCopies();
         List<List<Activity>> merged = new ArrayList<>();
-        for (List<Entry> same : EntryMerger.merge(entries.stream().distinct().toList())) {
-            merged.add(same.stream()
-                    .map(entry -> Objects.requireNonNull(waiting.get(entry)))
-                    .toList());
+        int first = 0;
+        for (int end = 1; end <= entries.size(); end++) {
+            if (end == entries.size()
+                    || entries.get(end).start() - entries.get(end - 1).start() > EntryMerger.SAME_VISIT) {
+                mergeNeighbours(entries.subList(first, end), merged::add);
+                first = end;
+            }
         }
         merged.addAll(PlayMatcher.match(plays));
+        turnStart.join();
         synchronized (consumer) {
-            for (List<Activity> same : merged) {
+            for (List<Activity> same : readsNamedPlays ? merged.reversed() : merged) {
                 if (batch.contains(same.getFirst().start())) {
                     offer(same);
                 }
             }
         }
-        waiting.clear();
         entries.clear();
         plays.clear();
+    }
+
+    /** Merges records that follow each other closely. Most have no such neighbour. */
+    private static void mergeNeighbours(List<Activity> records, Consumer<List<Activity>> things) {
+        if (records.size() == 1) {
+            things.accept(List.of(records.getFirst()));
+            return;
+        }
+        Map<Entry, Activity> byEntry = new LinkedHashMap<>();
+        records.forEach(record -> byEntry.putIfAbsent(record.toEntry(), record));
+        for (List<Entry> same : EntryMerger.merge(List.copyOf(byEntry.keySet()))) {
+            things.accept(same.stream()
+                    .map(entry -> Objects.requireNonNull(byEntry.get(entry)))
+                    .toList());
+        }
     }
 
     private void offer(List<Activity> same) {

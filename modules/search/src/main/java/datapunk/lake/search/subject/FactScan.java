@@ -226,7 +226,7 @@ public final class FactScan {
 
     /** Does the same for a part that is known to belong to the period, whatever its day. */
     void offerWithinPeriod(Fact record, Fact part) {
-        hasLocation |= !part.site().locality().equals(Locality.UNKNOWN);
+        hasLocation = hasLocation || !part.site().locality().equals(Locality.UNKNOWN);
         if (place.sites().test(part.site(), part.day())) {
             applyShared(record, part).ifPresent(this::accept);
         }

@@ -13,6 +13,9 @@ final class RangeSet {
             return;
         }
         Map.Entry<Long, Long> before = endsByStart.floorEntry(from);
+        if (before != null && before.getValue() >= to) {
+            return;
+        }
         long start = before != null && before.getValue() >= from ? before.getKey() : from;
         Map<Long, Long> merged = endsByStart.subMap(start, true, to, true);
         long end = merged.values().stream().reduce(to, Math::max);

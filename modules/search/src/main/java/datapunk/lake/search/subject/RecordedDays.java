@@ -6,13 +6,19 @@ import java.time.LocalDate;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The days on which there is data for a subject, whether or not it meets the conditions. */
 final class RecordedDays {
     private final NavigableSet<LocalDate> days = new TreeSet<>();
+    private @Nullable LocalDate lastAdded;
 
+    /** Most records follow one of the same day. */
     void add(LocalDate day) {
-        days.add(day);
+        if (!day.equals(lastAdded)) {
+            lastAdded = day;
+            days.add(day);
+        }
     }
 
     /** Notes that there is data before or after the period that was read. */

@@ -11,6 +11,9 @@ final class TimeIndex<T> {
     private final List<T> values = new ArrayList<>();
     private long[] starts = new long[64];
 
+    /** Most searches are for a time close to the previous one, so its result is tried first. */
+    private int lastFound;
+
     /** Adds a value that starts no earlier than the last one, which it replaces if they start together. */
     void add(long start, T value) {
         if (!values.isEmpty() && starts[values.size() - 1] == start) {
@@ -29,8 +32,8 @@ final class TimeIndex<T> {
     /** Finds the last value that starts at a time or before it. */
     @Nullable
     T findUntil(long time) {
-        int found = Arrays.binarySearch(starts, 0, values.size(), time);
-        return found == -1 ? null : values.get(found >= 0 ? found : -found - 2);
+        int count = time == Long.MAX_VALUE ? values.size() : countBefore(time + 1);
+        return count == 0 ? null : values.get(count - 1);
     }
 
     /** Finds the first value that starts at a time or after it. */
@@ -46,7 +49,12 @@ final class TimeIndex<T> {
     }
 
     private int countBefore(long time) {
-        int found = Arrays.binarySearch(starts, 0, values.size(), time);
-        return found >= 0 ? found : -found - 1;
+        int count = lastFound;
+        if ((count > 0 && starts[count - 1] >= time) || (count < values.size() && starts[count] < time)) {
+            int found = Arrays.binarySearch(starts, 0, values.size(), time);
+            count = found >= 0 ? found : -found - 1;
+            lastFound = count;
+        }
+        return count;
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Where the user was, and on which local day, from a {@link Question.Outline}. */
 public final class TimelineOutline {
@@ -38,6 +39,7 @@ public final class TimelineOutline {
     private final TimeIndex<Day> byStart = new TimeIndex<>();
     private final Map<LocalDate, Day> byDate = new HashMap<>();
     private final List<Site> sites = new ArrayList<>(List.of(Site.UNKNOWN));
+    private final Map<String, ZoneId> zones = new HashMap<>();
     private final ZoneId fallback;
 
     /** A stay. One that does not count for its area is a transfer, such as a change of planes. */
@@ -87,7 +89,6 @@ public final class TimelineOutline {
     }
 
     private void readDays(LongBuffer table, JsonArray words) {
-        Map<String, ZoneId> zones = new HashMap<>();
         while (table.hasRemaining()) {
             var day = new Day(
                     LocalDate.ofEpochDay(table.get()),
@@ -102,9 +103,8 @@ public final class TimelineOutline {
 
     /** Finds the local day of an instant. */
     public LocalDate findDay(long time, Site site) {
-        return findKnownDay(time)
-                .map(Day::date)
-                .orElseGet(() -> LocalDate.ofInstant(Instant.ofEpochMilli(time), findZone(time, site)));
+        Day day = findKnownDay(time);
+        return day != null ? day.date() : LocalDate.ofInstant(Instant.ofEpochMilli(time), findZone(time, site));
     }
 
     /** Finds the local day on which something ends. If that is at midnight, it is the day before. */
@@ -115,8 +115,8 @@ public final class TimelineOutline {
     /** Finds the zone of a site, or else that of the day. */
     public ZoneId findZone(long time, Site site) {
         return site.locality().countryCode().isEmpty()
-                ? findKnownDay(time).map(Day::zone).orElse(fallback)
-                : ZoneId.of(site.locality().timeZone());
+                ? Optional.ofNullable(findKnownDay(time)).map(Day::zone).orElse(fallback)
+                : zones.computeIfAbsent(site.locality().timeZone(), ZoneId::of);
     }
 
     /** Finds the first instant of a day. */
@@ -167,7 +167,8 @@ public final class TimelineOutline {
         return move != null && time < move.end() && move.mode().equals("plane");
     }
 
-    private Optional<Day> findKnownDay(long time) {
-        return Optional.ofNullable(byStart.findUntil(time)).filter(day -> time < day.end());
+    private @Nullable Day findKnownDay(long time) {
+        Day day = byStart.findUntil(time);
+        return day != null && time < day.end() ? day : null;
     }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
  * PhotoMatcher}, and plays by {@link PlayMatcher}.
  */
 public final class EntryMerger {
-    /** Two products note one visit to a page within this time, milliseconds. */
-    private static final long SAME_VISIT = 5_000;
+    /** Two products note one visit to a page within these milliseconds. Only workouts and sleep merge across more. */
+    public static final long SAME_VISIT = 5_000;
     /** Share of the time of both recordings in which they overlap, if they are of one workout. */
     private static final double SAME_WORKOUT = 0.7;
     /** Who sleeps again within this time has had one night. */
