@@ -2,7 +2,6 @@ package datapunk.lake.store.query.ways;
 
 import datapunk.lake.store.ways.Trace;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * How many journeys are known to have passed each cell of a sheet. Only what lies close to a fix counts: between fixes
@@ -18,18 +17,18 @@ final class Density {
     /** Cells that follow each other and are skipped together if all are empty. It divides the width of every sheet. */
     private static final int RUN = 16;
 
+    private static final int SUMS = 3;
+
     private final int width;
     private boolean[] isUsed;
-    private float[] weight;
-    private float[] columns;
-    private float[] rows;
+
+    /** The weight of each cell, and its weighted columns and rows. Side by side, they share a line of the CPU's cache. */
+    private float[] sums;
 
     Density(int width) {
         this.width = width;
         isUsed = new boolean[width * width / RUN];
-        weight = new float[width * width];
-        columns = new float[width * width];
-        rows = new float[width * width];
+        sums = new float[SUMS * width * width];
     }
 
     void add(Trail trail) {
@@ -62,21 +61,19 @@ final class Density {
         if (x >= 0 && y >= 0 && x < width && y < width) {
             int cell = (int) y * width + (int) x;
             isUsed[cell / RUN] = true;
-            weight[cell] += by;
-            columns[cell] += by * x;
-            rows[cell] += by * y;
+            sums[SUMS * cell] += by;
+            sums[SUMS * cell + 1] += by * x;
+            sums[SUMS * cell + 2] += by * y;
         }
     }
 
     /** Spreads everything over the neighbouring cells, so that the noise of single fixes goes. */
     void blur() {
-        float[] between = new float[weight.length];
+        float[] between = new float[sums.length];
         boolean[] across = widen(isUsed, 1, 1);
         isUsed = widen(across, width / RUN, 2);
-        for (float[] values : List.of(weight, columns, rows)) {
-            spread(values, between, 1, across);
-            spread(between, values, width, isUsed);
-        }
+        spread(sums, between, SUMS, across);
+        spread(between, sums, SUMS * width, isUsed);
     }
 
     private static boolean[] widen(boolean[] runs, int step, int steps) {
@@ -98,8 +95,8 @@ final class Density {
                         from,
                         to,
                         step,
-                        Math.max(run * RUN, 2 * step),
-                        Math.min((run + 1) * RUN, to.length - (2 * step)));
+                        Math.max(run * RUN * SUMS, 2 * step),
+                        Math.min((run + 1) * RUN * SUMS, to.length - (2 * step)));
             }
         }
     }
@@ -120,7 +117,7 @@ final class Density {
                 cells = Arrays.copyOf(cells, 2 * cells.length);
             }
             for (int cell = run * RUN; isUsed[run] && cell < (run + 1) * RUN; cell++) {
-                if (weight[cell] > 0) {
+                if (at(cell) > 0) {
                     cells[size++] = cell;
                 }
             }
@@ -130,9 +127,7 @@ final class Density {
 
     /** Frees all cells. */
     void trim() {
-        columns = new float[0];
-        rows = columns;
-        weight = columns;
+        sums = new float[0];
     }
 
     int width() {
@@ -141,16 +136,16 @@ final class Density {
 
     /** How many journeys passed a cell, more or less. */
     float at(int cell) {
-        return weight[cell];
+        return sums[SUMS * cell];
     }
 
     /** The column where they passed it on average. */
     float column(int cell) {
-        return columns[cell] / weight[cell];
+        return sums[SUMS * cell + 1] / at(cell);
     }
 
     /** The row where they passed it on average. */
     float row(int cell) {
-        return rows[cell] / weight[cell];
+        return sums[SUMS * cell + 2] / at(cell);
     }
 }

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Predicate;
 
 /** Journeys that can be read again and again. They stay packed in memory, a few bytes for each position. */
 final class Journeys {
@@ -28,24 +27,33 @@ final class Journeys {
     private long[] order = new long[1024];
     private int size;
 
-    /** Adds the traces of a pack that somebody wants. Call {@link #sort} after the last one. */
-    void add(Traffic traffic, byte[] packed, Predicate<Trace> isWanted) {
-        int before = size;
+    /** Adds all traces of a pack. Call {@link #sort} after the last one. */
+    void add(Traffic traffic, byte[] packed) {
         int next;
         for (int offset = 0; offset < packed.length; offset = next) {
             next = PackedTraces.read(packed, offset, added);
-            if (isWanted.test(added)) {
-                if (size == order.length) {
-                    order = Arrays.copyOf(order, 2 * size);
-                }
-                order[size++] =
-                        (long) (added.day() + FIRST_DAY) << OFFSET + PACK | (long) packs.size() << OFFSET | offset;
-            }
+            append(added.day(), offset);
         }
-        if (size > before) {
-            packs.add(packed);
+        packs.add(packed);
+        traffics.add(traffic);
+    }
+
+    /** Adds the traces of a pack that touch the sheet of a trail. Call {@link #sort} after the last one. */
+    void addTouching(Traffic traffic, BoundedPack pack, Trail trail) {
+        List<BoundedPack.Box> touching = pack.findTouching(trail);
+        if (!touching.isEmpty()) {
+            touching.forEach(box -> append(box.day(), box.offset()));
+            packs.add(pack.bytes());
             traffics.add(traffic);
         }
+    }
+
+    /** Appends a trace of the pack that is added next. */
+    private void append(int day, int offset) {
+        if (size == order.length) {
+            order = Arrays.copyOf(order, 2 * size);
+        }
+        order[size++] = (long) (day + FIRST_DAY) << OFFSET + PACK | (long) packs.size() << OFFSET | offset;
     }
 
     int size() {

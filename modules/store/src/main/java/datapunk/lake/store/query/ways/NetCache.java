@@ -34,8 +34,8 @@ final class NetCache {
 
     private long clearings;
 
-    /** The traces of one kind of traffic around a sheet. The version changes whenever they do. */
-    record Key(Owner owner, Sheet sheet, Traffic traffic, String version) {}
+    /** The traces of one kind of traffic around a sheet. The versions change whenever they do. */
+    record Key(Owner owner, Sheet sheet, Traffic traffic, List<CellCache.Cell> versions) {}
 
     private record Kept(List<byte[]> briefs, @Nullable Net net) {
         int estimateBytes() {
@@ -44,7 +44,7 @@ final class NetCache {
     }
 
     /** Lends an entry to one thread. The packs are read only if something is not kept, or if another thread has it. */
-    Loan borrow(Key key, Supplier<List<byte[]>> packs) {
+    Loan borrow(Key key, Supplier<List<BoundedPack>> packs) {
         return new Loan(key, packs);
     }
 
@@ -73,13 +73,13 @@ final class NetCache {
 
         private final long clearingsBefore = countClearings();
         private final Key key;
-        private final Supplier<List<byte[]>> packs;
+        private final Supplier<List<BoundedPack>> packs;
         private final List<byte[]> briefs;
         private @Nullable Journeys journeys;
         private @Nullable Net net;
         private boolean isWorthKeeping = true;
 
-        private Loan(Key key, Supplier<List<byte[]>> packs) {
+        private Loan(Key key, Supplier<List<BoundedPack>> packs) {
             this.key = key;
             this.packs = packs;
             Kept kept = nets.asMap().remove(key);
@@ -109,12 +109,13 @@ final class NetCache {
             if (journeys == null) {
                 journeys = new Journeys();
                 var trail = new Trail(key.sheet());
-                List<byte[]> all = packs.get();
-                for (byte[] pack : all) {
-                    journeys.add(key.traffic(), pack, trail::touches);
+                int bytes = 0;
+                for (BoundedPack pack : packs.get()) {
+                    journeys.addTouching(key.traffic(), pack, trail);
+                    bytes += pack.bytes().length;
                 }
                 journeys.sort();
-                isWorthKeeping = countBytes(all) >= MIN_PACKED_BYTES;
+                isWorthKeeping = bytes >= MIN_PACKED_BYTES;
             }
             return journeys;
         }

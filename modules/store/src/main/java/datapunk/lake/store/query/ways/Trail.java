@@ -84,6 +84,16 @@ final class Trail {
         return false;
     }
 
+    /** Whether a box and the sheet have anything in common. */
+    boolean overlaps(BoundedPack.Box box) {
+        return touches(box.west(), box.east(), left) && touches(box.north(), box.south(), top);
+    }
+
+    /** Whether a box lies wholly on the sheet. */
+    boolean contains(BoundedPack.Box box) {
+        return box.west() >= left && box.east() < left + side && box.north() >= top && box.south() < top + side;
+    }
+
     private boolean touches(Trace trace, int end) {
         return touches(trace.x(end - 1), trace.x(end), left)
                 && touches(trace.y(end - 1), trace.y(end), top)

@@ -34,6 +34,8 @@ public final class WaysAnswer {
     /** A rough share of that memory. It counts only up to a limit, because further journeys share their streets. */
     private static final int BYTES_PER_JOURNEY = 4_000;
 
+    private static final CellCache CELLS = new CellCache();
+
     private WaysAnswer() {}
 
     /** The tile that was asked for. */
@@ -77,19 +79,15 @@ public final class WaysAnswer {
     /** Drops what this process has kept of earlier tiles, for all accounts. */
     public static void dropKeptNets() {
         WaysTile.NETS.clear();
+        CELLS.clear();
     }
 
     private static NetCache.Loan borrow(LakeSnapshot snapshot, Question.Ways question, Traffic traffic, Journeys into) {
         Sheet sheet = Sheet.of(traffic, question.z(), question.x(), question.y());
-        List<Integer> cells = cells(sheet);
-        String version = snapshot.rows(
-                        "ways_version", traffic.ordinal(), sheet.detail().zoom(), LakeSnapshot.ints(cells))
-                .getFirst()
-                .getString(0);
+        List<CellCache.Cell> cells = CellCache.list(snapshot, traffic, sheet.detail(), cells(sheet));
         NetCache.Loan loan = WaysTile.NETS.borrow(
-                new NetCache.Key(snapshot.owner(), sheet, traffic, version),
-                () -> readPacks(snapshot, traffic, sheet.detail(), cells));
-        loan.briefs().forEach(pack -> into.add(traffic, pack, _ -> true));
+                new NetCache.Key(snapshot.owner(), sheet, traffic, cells), () -> CELLS.read(snapshot, cells));
+        loan.briefs().forEach(pack -> into.add(traffic, pack));
         return loan;
     }
 
@@ -126,16 +124,10 @@ public final class WaysAnswer {
                 sheet.top() + sheet.width() << shift);
     }
 
-    private static List<byte[]> readPacks(LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
-        return snapshot.rows("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells)).stream()
-                .map(row -> LakeSnapshot.bytes(row, 0))
-                .toList();
-    }
-
     private static Flights flights(LakeSnapshot snapshot, Hues hues, Selection selection) {
         var journeys = new Journeys();
-        readPacks(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))
-                .forEach(pack -> journeys.add(Traffic.AIR, pack, _ -> true));
+        snapshot.rows("ways", Traffic.AIR.ordinal(), Detail.FINEST.zoom(), LakeSnapshot.ints(List.of(TraceCells.WORLD)))
+                .forEach(row -> journeys.add(Traffic.AIR, LakeSnapshot.bytes(row, 0)));
         journeys.sort();
         var flights = new Flights(hues);
         journeys.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));

@@ -133,14 +133,14 @@ final class MadeUpLife {
         Map<Traffic, NetCache.Loan> loans = new EnumMap<>(Traffic.class);
         for (Traffic traffic : List.of(Traffic.STREET, Traffic.RAIL)) {
             loans.put(traffic, borrow(nets, traffic, z, x, y));
-            loans.get(traffic).briefs().forEach(pack -> journeys.add(traffic, pack, _ -> true));
+            loans.get(traffic).briefs().forEach(pack -> journeys.add(traffic, pack));
         }
         journeys.sort();
         tile.draw(journeys, selection, traffic -> loans.get(traffic).findOrBuildNet());
         loans.values().forEach(NetCache.Loan::giveBack);
         var flights = new Flights(hues);
         var planes = new Journeys();
-        planes.add(Traffic.AIR, TestTraces.pack(Traffic.AIR, Detail.FINEST, stays, moves), _ -> true);
+        planes.add(Traffic.AIR, TestTraces.pack(Traffic.AIR, Detail.FINEST, stays, moves));
         planes.each(Traffic.AIR, trace -> flights.add(trace, selection.has(trace)));
         tile.draw(flights);
         return tile.bytes();
@@ -148,11 +148,15 @@ final class MadeUpLife {
 
     NetCache.Loan borrow(NetCache cache, Traffic traffic, int z, int x, int y) {
         Sheet sheet = Sheet.of(traffic, z, x, y);
-        return cache.borrow(
-                new NetCache.Key(KnownLake.OWNER, sheet, traffic, stays.size() + " " + moves.size()), () -> {
-                    packsRead++;
-                    return List.of(TestTraces.pack(traffic, sheet.detail(), stays, moves));
-                });
+        var cell = new CellCache.Cell(KnownLake.OWNER, traffic, sheet.detail(), 1, stays.size() + " " + moves.size());
+        return cache.borrow(new NetCache.Key(KnownLake.OWNER, sheet, traffic, List.of(cell)), () -> {
+            packsRead++;
+            return List.of(new BoundedPack(pack(traffic, sheet)));
+        });
+    }
+
+    byte[] pack(Traffic traffic, Sheet sheet) {
+        return TestTraces.pack(traffic, sheet.detail(), stays, moves);
     }
 
     /** Where a line crosses another one that goes from north to south. @param metres from the north @param n journeys */
