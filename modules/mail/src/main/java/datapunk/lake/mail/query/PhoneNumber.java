@@ -19,7 +19,10 @@ record PhoneNumber(String digits) {
     /** Argentina's 15 can stand right before this many last digits. */
     private static final int COMMON_DIGITS = 6;
 
-    private static final Pattern WRITTEN = Pattern.compile("[+＋]?[\\p{Nd}\\p{Z}\\p{Pd}()/.]{3,40}");
+    private static final int MOST_CHARACTERS = 40;
+
+    private static final Pattern WRITTEN =
+            Pattern.compile("[+＋]?[\\p{Nd}\\p{Z}\\p{Pd}()/.]{3," + MOST_CHARACTERS + "}");
     private static final Pattern DIRECTION_MARKS = Pattern.compile("\\p{Cf}");
 
     /** How well two numbers agree, best first. */
@@ -35,6 +38,9 @@ record PhoneNumber(String digits) {
 
     /** The number, if the text is nothing else. */
     static Optional<PhoneNumber> parse(String text) {
+        if (isNormalised(text)) {
+            return Optional.of(new PhoneNumber(text));
+        }
         String plain = DIRECTION_MARKS.matcher(text).replaceAll("").strip();
         if (!WRITTEN.matcher(plain).matches()) {
             return Optional.empty();
@@ -46,6 +52,15 @@ record PhoneNumber(String digits) {
             digits = "+" + digits.substring(2);
         }
         return digits.length() < 3 ? Optional.empty() : Optional.of(new PhoneNumber(digits));
+    }
+
+    /** Most numbers come as a plus and digits, which is tested many times faster than the patterns. */
+    private static boolean isNormalised(String text) {
+        boolean isNormalised = text.startsWith("+") && text.length() > 3 && text.length() <= 1 + MOST_CHARACTERS;
+        for (int i = 1; isNormalised && i < text.length(); i++) {
+            isNormalised = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        return isNormalised;
     }
 
     /** What all numbers that match have in common. */

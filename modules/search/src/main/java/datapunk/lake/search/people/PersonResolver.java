@@ -124,7 +124,11 @@ final class PersonResolver {
         if (alias.type() != PersonId.Type.PHONE || contacts.isEdited(alias)) {
             return alias;
         }
-        List<PersonId> matches = internationalNumbers.getOrDefault(takeLastDigits(alias), List.of()).stream()
+        List<PersonId> similar = internationalNumbers.getOrDefault(takeLastDigits(alias), List.of());
+        if (similar.equals(List.of(alias))) {
+            return alias;
+        }
+        List<PersonId> matches = similar.stream()
                 .filter(other -> contacts.index().isSameNumber(alias, other))
                 .sorted(Comparator.comparing((PersonId other) -> !contacts.isEdited(other))
                         .thenComparing(PersonId::text))
