@@ -11,13 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Times typed questions about the last year of the life, and what looking for a question costs other searches. */
+/** Times typed questions about the last year and all years, and what looking for a question costs other searches. */
 public record AnswerTimings(LakeProcess lake) {
     private static final int WARM_UP = 5;
     private static final int ROUNDS = 3;
+    private static final int ALL_YEARS_WARM_UP = 1;
+    private static final int ALL_YEARS_ROUNDS = 2;
+    private static final int SLOWEST = 8;
     private static final int SEARCH_ROUNDS = 30;
 
     /** This is longer than the shortest time to live that the cache accepts. */
@@ -60,36 +65,84 @@ public record AnswerTimings(LakeProcess lake) {
             "last minute flight",
             "how to sleep better");
 
+    private static final Set<String> NEED_A_PERIOD = Set.of("who had a birthday");
+
+    /** The subject is empty if there was no answer. */
+    private record Timing(String question, String subject, double millis) {
+        boolean isAnswered() {
+            return !subject.isEmpty();
+        }
+    }
+
     /** Returns times in milliseconds, and the questions that got no answer. The cache stays changed until a restart. */
     public JsonObject measure() throws IOException, InterruptedException {
         JsonObject searches = timeSearches();
         lake.changeCache("queries", JsonObject.of("ttlSeconds", 1, "redis", false, "warming", false));
-        Map<String, List<Double>> bySubject = new TreeMap<>();
-        Set<String> missing = new TreeSet<>();
-        for (int round = -WARM_UP; round < ROUNDS; round++) {
-            for (String question : QUESTIONS) {
+        List<Timing> ofYear = ask(QUESTIONS, " in " + LifeGenerator.LAST_YEAR, WARM_UP, ROUNDS);
+        List<Timing> ofAllYears = ask(
+                QUESTIONS.stream()
+                        .filter(question -> !NEED_A_PERIOD.contains(question))
+                        .toList(),
+                "",
+                ALL_YEARS_WARM_UP,
+                ALL_YEARS_ROUNDS);
+        JsonObject result = summarise(ofYear, "answers_missing", "answer_p95_ms");
+        findMedians(ofYear.stream().filter(Timing::isAnswered), Timing::subject)
+                .forEach((subject, millis) -> result.put("answer_" + subject + "_ms", millis));
+        var slowest = new JsonObject();
+        findMedians(ofAllYears.stream(), Timing::question).entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(SLOWEST)
+                .forEach(question -> slowest.put(question.getKey(), question.getValue()));
+        return result.mergeIn(summarise(ofAllYears, "answers_all_years_missing", "answer_all_years_p95_ms"))
+                .put("answers_all_years_slowest", slowest)
+                .mergeIn(searches);
+    }
+
+    private List<Timing> ask(List<String> questions, String period, int warmUp, int rounds)
+            throws IOException, InterruptedException {
+        List<Timing> timings = new ArrayList<>();
+        for (int round = -warmUp; round < rounds; round++) {
+            for (String question : questions) {
                 lake.pause(round < 0 ? 0 : EXPIRY_MILLIS);
                 long start = System.nanoTime();
-                JsonObject answer = lake.json(formatPath(question + " in " + LifeGenerator.LAST_YEAR), lake.key())
-                        .getJsonObject("answer");
+                JsonObject answer =
+                        lake.json(formatPath(question + period), lake.key()).getJsonObject("answer");
                 double millis = (System.nanoTime() - start) / 1e6;
-                if (round >= 0 && answer == null) {
-                    missing.add(question);
-                } else if (round >= 0) {
-                    String subject = answer.getJsonObject("interpretation").getString("subject");
-                    bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(millis);
+                String subject = answer == null
+                        ? ""
+                        : answer.getJsonObject("interpretation").getString("subject");
+                if (round >= 0) {
+                    timings.add(new Timing(question, subject, millis));
                 }
             }
         }
-        JsonObject result = JsonObject.of("answers_missing", List.copyOf(missing));
-        if (missing.isEmpty()) {
-            result.put(
-                    "answer_p95_ms",
-                    findPercentile(
-                            bySubject.values().stream().flatMap(List::stream).toList(), 95));
-        }
-        bySubject.forEach((subject, times) -> result.put("answer_" + subject + "_ms", findPercentile(times, 50)));
-        return result.mergeIn(searches);
+        return timings;
+    }
+
+    /** A question without an answer may have been fast for that reason, so there is no percentile then. */
+    private static JsonObject summarise(List<Timing> timings, String missingField, String percentileField) {
+        List<String> missing = timings.stream()
+                .filter(timing -> !timing.isAnswered())
+                .map(Timing::question)
+                .distinct()
+                .sorted()
+                .toList();
+        JsonObject result = JsonObject.of(missingField, missing);
+        return missing.isEmpty()
+                ? result.put(
+                        percentileField,
+                        findPercentile(timings.stream().map(Timing::millis).toList(), 95))
+                : result;
+    }
+
+    private static Map<String, Double> findMedians(Stream<Timing> timings, Function<Timing, String> group) {
+        return timings.collect(Collectors.groupingBy(
+                group,
+                TreeMap::new,
+                Collectors.collectingAndThen(
+                        Collectors.mapping(Timing::millis, Collectors.toList()),
+                        millis -> findPercentile(millis, 50))));
     }
 
     /** The two forms of a search take turns to go first. */

@@ -4,6 +4,8 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.sample.life.LifeGenerator;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,7 @@ record HeavyPage(String address, boolean isBounded) {
             "photos?view=albums",
             "photos?view=today",
             "people/{person}",
+            "people/{friend}",
             "vitals",
             "vitals?by=year",
             "search",
@@ -122,6 +125,8 @@ record HeavyPage(String address, boolean isBounded) {
             case "{person}" ->
                 Optional.of(lake.json("/api/people/person1@example.org/aliases", lake.key())
                         .getString("id"));
+            case "{friend}" ->
+                Optional.of(URLEncoder.encode(new PersonTimings(lake).linkFriend(), StandardCharsets.UTF_8));
             case "{trip}" ->
                 lake.json("/api/life", lake.key()).getJsonObject("life").getJsonArray("trips").stream()
                         .map(trip -> ((JsonObject) trip).getString("from"))

@@ -106,13 +106,15 @@ public final class PageTimings {
     private JsonObject summarise(List<JsonObject> rows) {
         var result = new JsonObject();
         for (Role role : replays.keySet()) {
-            List<Opening> all =
-                    pages.stream().flatMap(page -> select(role, page).stream()).toList();
+            List<Opening> all = Stream.concat(samples.stream(), withoutNets.stream())
+                    .filter(sample -> sample.role() == role)
+                    .map(Sample::opening)
+                    .toList();
             if (!all.isEmpty()) {
                 result.put(role.qualify("page_p95_ms"), findPercentile(all, Opening::millis, 95))
                         .put(
                                 role.qualify("worst_page_ms"),
-                                findPercentile(rows, row -> row.getDouble(role.qualify("ms"), 0.0), 100))
+                                findPercentile(rows, row -> findSlowerMedian(role, row), 100))
                         .put(
                                 role.qualify("page_failures"),
                                 all.stream()
@@ -127,6 +129,11 @@ public final class PageTimings {
                 .max()
                 .ifPresent(growth -> result.put("page_growth", growth));
         return result;
+    }
+
+    /** Returns the median of a page, or that of its first use if that is slower. */
+    private static double findSlowerMedian(Role role, JsonObject row) {
+        return Math.max(row.getDouble(role.qualify("ms"), 0.0), row.getDouble(role.qualify("without_nets_ms"), 0.0));
     }
 
     private JsonObject describe(HeavyPage page) {

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 public record PersonTimings(LakeProcess lake) {
     private static final int WARM_UP = 30;
     private static final int RUNS = 40;
+    private static final String CHAT = "whatsapp:" + ChatExports.LONGEST;
+    private static final String FRIEND = "person2@example.org";
 
     /** The requests of a page, in the order in which the browser sends them. */
     private interface Requests {
@@ -32,7 +34,7 @@ public record PersonTimings(LakeProcess lake) {
                         .thenCompose(_ -> CompletableFuture.allOf(
                                 get(records + "&kind=media&limit=8"),
                                 get("/api/chats?limit=5&linked=true&person=" + id))));
-        String chat = link(id, "whatsapp:" + ChatExports.LONGEST);
+        String chat = link(id, CHAT);
         String photos = link(id, "photos:Maja");
         JsonObject result = new JsonObject()
                 .put("person_records", lake.json(history, lake.key()).getInteger("records"))
@@ -43,6 +45,16 @@ public record PersonTimings(LakeProcess lake) {
         undo(photos);
         undo(chat);
         return result;
+    }
+
+    /** Links another frequent sender to the longest chat, unless a former run has done so, and returns the ID. */
+    String linkFriend() throws IOException, InterruptedException {
+        if (!lake.json("/api/people/" + FRIEND + "/aliases", lake.key())
+                .encode()
+                .contains(CHAT)) {
+            link(FRIEND, CHAT);
+        }
+        return FRIEND;
     }
 
     /** An edit before a run makes the server assign all aliases again. */
