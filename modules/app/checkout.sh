@@ -103,15 +103,21 @@ package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its depend
   }
 }
 
-changed_since() { # changed_since FILE PATH…: whether a source file under the paths is newer than the file
+find_changed() { # find_changed FILE PATH…: prints a source file under the paths that is newer than the file
   since=$1
   shift
-  [ -n "$(find "$@" \( -name target -o -name node_modules -o -name dist -o -name test \) -prune \
-    -o -type f ! -name '*.md' -newer "$since" -print 2>/dev/null | head -n 1)" ]
+  LC_ALL=C find "$@" \( -name target -o -name node_modules -o -name dist -o -name test \) -prune \
+    -o -type f ! -name '*.md' -newer "$since" -print -quit 2>/dev/null || true
 }
 
+changed_since() { [ -n "$(find_changed "$@")" ]; }
+
+# Every command waits for this, so two processes each search about half of the files.
 up_to_date() { # up_to_date FILE: whether it exists, and no source file is newer
-  [ -f "$1" ] && ! changed_since "$1" "$home/pom.xml" "$home/modules" "$home/webroot"
+  [ -f "$1" ] && [ -z "$(
+    find_changed "$1" "$home/pom.xml" "$home"/modules/[a-r]* &
+    find_changed "$1" "$home/webroot" "$home"/modules/[!a-r]*
+  )" ]
 }
 
 built() { up_to_date "$jar"; }

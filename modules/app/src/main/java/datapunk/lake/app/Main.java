@@ -22,6 +22,7 @@ public final class Main {
 
     /** Prepares the process, and returns the exit code of a command. */
     static int run(String... args) {
+        openJarInBackground();
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.JULLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true"); // SystemResolver takes its place.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", ""); // HTTPS_PROXY may have a password.
@@ -36,5 +37,10 @@ public final class Main {
                     .ifPresent(name -> System.setProperty(CommandName.PROPERTY, name));
         }
         return CommandRunner.createFor(args).run(args);
+    }
+
+    /** Cached classes need no jar, so its long directory can be read while the command is being built. */
+    private static void openJarInBackground() {
+        Thread.ofPlatform().name("open-jar").daemon().start(() -> Main.class.getResource("Main.class"));
     }
 }
