@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Reads the measurements of some days: as they are, or summed up from rollups where these are up to date. */
@@ -163,6 +164,11 @@ public final class SeriesScan {
         return found;
     }
 
+    /** Starts to read a period for {@link #visitOwn}. */
+    public static Supplier<List<Row>> beginOwn(LakeSnapshot snapshot, ObservationKind kind, Period period) {
+        return snapshot.begin("series_own_days", kind.code(), period.firstDay(), period.endDay(), kind.isCounter());
+    }
+
     /**
      * Visits the days of the user's own devices in no particular order, by quarter hour. A counter's day goes to {@code raw}
      * instead if it has longer measurements, because a rollup does not record what time they cover.
@@ -170,14 +176,13 @@ public final class SeriesScan {
     public static void visitOwn(
             LakeSnapshot snapshot,
             ObservationKind kind,
-            Period period,
+            List<Row> rows,
             Consumer<SourceDay<Rollup>> quarters,
             Consumer<SourceDay<MeasurementTable>> raw) {
         List<SourceDay<Long>> missing = new ArrayList<>();
         List<SourceDay<Long>> split = new ArrayList<>();
         List<SourceDay<StoredPart>> coarse = new ArrayList<>();
-        for (Row row :
-                snapshot.rows("series_own_days", kind.code(), period.firstDay(), period.endDay(), kind.isCounter())) {
+        for (Row row : rows) {
             var day = new SourceDay<>(row.getString(FEED), row.getInteger(1), row.getLong(0));
             if (row.getValue(ROLLUP) != null) {
                 quarters.accept(

@@ -10,14 +10,18 @@ import datapunk.lake.store.query.scan.SeriesScan;
 import datapunk.lake.store.query.scan.SeriesScan.SourceDay;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
+import io.vertx.sqlclient.Row;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one value per local day for a kind of health data. */
 final class DailyValues {
@@ -46,14 +50,14 @@ final class DailyValues {
      */
     NavigableMap<Integer, DayValue> read(ObservationKind kind, int from, int to, Map<Integer, Double> reported) {
         NavigableMap<Integer, DayValue> days = new TreeMap<>();
+        Supplier<NavigableMap<Integer, DayValue>> waiting = TreeMap::new;
         for (int first = from; first < to; first += DAYS_AT_ONCE) {
-            int end = Math.min(to, first + DAYS_AT_ONCE);
-            Period period = Period.days(first - MARGIN, end + MARGIN);
-            var some = kind == ObservationKind.SLEEP
-                    ? sleep(period)
-                    : kind.isCounter() ? totals(kind, period) : means(kind, period);
-            days.putAll(some.subMap(first, end));
+            // The database reads the next days while the previous ones are summed up.
+            var next = begin(kind, first, Math.min(to, first + DAYS_AT_ONCE));
+            days.putAll(waiting.get());
+            waiting = next;
         }
+        days.putAll(waiting.get());
         reported.forEach((day, value) -> days.merge(
                 day,
                 DayValue.of(value),
@@ -61,10 +65,20 @@ final class DailyValues {
         return days;
     }
 
-    private NavigableMap<Integer, DayValue> totals(ObservationKind kind, Period period) {
+    private Supplier<NavigableMap<Integer, DayValue>> begin(ObservationKind kind, int from, int to) {
+        Period period = Period.days(from - MARGIN, to + MARGIN);
+        if (kind == ObservationKind.SLEEP) {
+            return () -> sleep(period).subMap(from, true, to, false);
+        }
+        Supplier<List<Row>> rows = SeriesScan.beginOwn(snapshot, kind, period);
+        return () -> (kind.isCounter() ? totals(kind, rows.get()) : means(kind, period, rows.get()))
+                .subMap(from, true, to, false);
+    }
+
+    private NavigableMap<Integer, DayValue> totals(ObservationKind kind, List<Row> rows) {
         Map<Integer, DayCounter> counters = new HashMap<>();
         SeriesScan.visitOwn(
-                snapshot, kind, period, day -> countQuarters(day, counters), day -> countSamples(day, counters));
+                snapshot, kind, rows, day -> countQuarters(day, counters), day -> countSamples(day, counters));
         NavigableMap<Integer, DayValue> days = new TreeMap<>();
         counters.forEach((day, counter) -> days.put(day, DayValue.of(counter.total())));
         return days;
@@ -105,22 +119,39 @@ final class DailyValues {
     }
 
     /** Every quarter hour has the same weight, however many sources measured it and however often. */
-    private NavigableMap<Integer, DayValue> means(ObservationKind kind, Period period) {
-        Map<Long, Mean> quarters = new HashMap<>();
-        SeriesScan.visitOwn(snapshot, kind, period, day -> addQuarters(day, quarters), _ -> {});
+    private NavigableMap<Integer, DayValue> means(ObservationKind kind, Period period, List<Row> rows) {
+        long origin = (period.firstDay() - MARGIN) * Fix.DAY;
+        @Nullable Mean[] quarters = new Mean[(int) (((period.endDay() + MARGIN) * Fix.DAY - origin) / QUARTER)];
+        SeriesScan.visitOwn(snapshot, kind, rows, day -> addQuarters(day, origin, quarters), _ -> {});
         Map<Integer, Mean> means = new HashMap<>();
-        quarters.forEach((quarter, mean) -> means.computeIfAbsent(calendar.dayOf(quarter * QUARTER), _ -> new Mean())
-                .add(mean.value()));
+        var ofDay = new Mean();
+        long dayEnd = Long.MIN_VALUE;
+        for (int i = 0; i < quarters.length; i++) {
+            Mean quarter = quarters[i];
+            if (quarter == null) {
+                continue;
+            }
+            long start = origin + (i * QUARTER);
+            if (start >= dayEnd) {
+                int day = calendar.dayOf(start);
+                ofDay = means.computeIfAbsent(day, _ -> new Mean());
+                dayEnd = calendar.start(day + 1);
+            }
+            ofDay.add(quarter.value());
+        }
         NavigableMap<Integer, DayValue> days = new TreeMap<>();
         means.forEach((day, mean) -> days.put(day, mean.value()));
         return days;
     }
 
-    private void addQuarters(SourceDay<Rollup> day, Map<Long, Mean> quarters) {
+    /** The first of the quarters starts at the instant {@code origin}. */
+    private void addQuarters(SourceDay<Rollup> day, long origin, @Nullable Mean[] quarters) {
         Rollup rollup = day.content();
         for (int i = 0; i < rollup.size(); i++) {
-            quarters.computeIfAbsent(Math.floorDiv(start(day, i), QUARTER), _ -> new Mean())
-                    .add(rollup.n()[i], rollup.sum()[i], rollup.min()[i], rollup.max()[i]);
+            int index = (int) ((start(day, i) - origin) / QUARTER);
+            Mean quarter = Objects.requireNonNullElseGet(quarters[index], Mean::new);
+            quarter.add(rollup.n()[i], rollup.sum()[i], rollup.min()[i], rollup.max()[i]);
+            quarters[index] = quarter;
         }
     }
 
