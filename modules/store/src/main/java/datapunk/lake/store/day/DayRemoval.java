@@ -80,13 +80,6 @@ public final class DayRemoval {
         return remaining;
     }
 
-    /** Selects all records of these days. */
-    public Map<Integer, SupportBitmap> selectAll(Collection<Integer> days) throws SQLException {
-        Map<Integer, SupportBitmap> all = new TreeMap<>();
-        sizes(days).forEach((day, size) -> all.put(day, SupportBitmap.all(size)));
-        return all;
-    }
-
     private Map<Integer, Integer> sizes(Collection<Integer> days) throws SQLException {
         Map<Integer, Integer> sizes = new TreeMap<>();
         stored.known(days).forEach((day, known) -> sizes.put(day, known.n()));

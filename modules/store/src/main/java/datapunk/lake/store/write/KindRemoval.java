@@ -93,9 +93,12 @@ final class KindRemoval {
         requireKnownImport();
         Set<UUID> own = new HashSet<>(statements.queryList("kinds_own_readings", UUID.class, shard, asked.id()));
         var removal = new ReadingRemoval(connection, shard, change);
+        Map<String, Long> records = removal.count(addJournals(own), asked.kinds());
+        boolean hasPlaceFiles =
+                asked.kinds().contains(ObservationKind.PLACE) && records.containsKey(ObservationKind.DOCUMENT.code());
         return new KindsCounted(
-                removal.count(addJournals(own), asked.kinds()),
-                asked.kinds().contains(ObservationKind.PLACE) ? removal.listPlaceFiles(own) : List.of(),
+                records,
+                hasPlaceFiles ? removal.listPlaceFiles(own) : List.of(),
                 asked.id().isEmpty()
                         ? new QuarantineEraser(connection, shard)
                                 .findMessagesOfKinds(asked.kinds())

@@ -97,16 +97,20 @@ public final class ReadingRemoval {
         Map<String, Long> counts = new TreeMap<>();
         String[] stored =
                 KindCodes.of(kinds.stream().map(SelectableKind::storedKind).toList());
-        for (Portion portion : portions(readings, stored)) {
+        boolean hasOthers = statements.returnsRow("support_of_others", shard, statements.uuids(readings));
+        for (Portion portion : hasOthers ? portions(readings, stored) : readPortions("stored_days", shard, stored)) {
             ObservationKind kind = portion.stream().kind();
-            DayRemoval days = openDays(portion.stream(), new PendingFixes(Map.of()));
-            Map<Integer, SupportBitmap> remaining = days.findRemaining(portion.days(), readings);
+            Map<Integer, SupportBitmap> remaining = hasOthers
+                    ? openDays(portion.stream(), new PendingFixes(Map.of())).findRemaining(portion.days(), readings)
+                    : new TreeMap<>();
             findSpared(portion, List.of(stored))
                     .forEach((day, spared) -> remaining.merge(day, spared, SupportBitmap::union));
-            long all = countLost(days.selectAll(portion.days()), remaining);
+            long all = portion.size()
+                    - remaining.values().stream()
+                            .mapToLong(SupportBitmap::count)
+                            .sum();
             if (kind == ObservationKind.WATCH) {
-                var plays = new StoredPlays(connection, shard, portion.stream());
-                long music = countLost(plays.select(PlayKind.MUSIC, portion.days()), remaining);
+                long music = countLostMusic(portion, remaining, all);
                 for (PlayKind part : PlayKind.values()) {
                     if (kinds.contains(kind) || kinds.contains(part)) {
                         counts.merge(part.code(), part == PlayKind.MUSIC ? music : all - music, Long::sum);
@@ -131,8 +135,14 @@ public final class ReadingRemoval {
         return paths;
     }
 
-    private static long countLost(Map<Integer, SupportBitmap> selected, Map<Integer, SupportBitmap> remaining) {
-        return selected.entrySet().stream()
+    /** If every play of the portion's period is lost, the database counts the music, and no play has to be read. */
+    private long countLostMusic(Portion portion, Map<Integer, SupportBitmap> remaining, long lost) throws SQLException {
+        var plays = new StoredPlays(connection, shard, portion.stream());
+        StoredPlays.Counts counts = plays.countBetween(portion.days());
+        if (counts.all() == lost) {
+            return counts.music();
+        }
+        return plays.select(PlayKind.MUSIC, portion.days()).entrySet().stream()
                 .mapToLong(day -> day.getValue().countWithout(remaining.getOrDefault(day.getKey(), day.getValue())))
                 .sum();
     }
@@ -161,25 +171,32 @@ public final class ReadingRemoval {
                 .select(portion.days(), _ -> !takesPlaces, !takesOthers);
     }
 
-    /** Some days of a stream. */
-    private record Portion(Stream stream, List<Integer> days, boolean isMixed) {}
+    /** Some days of a stream, and the number of their observations. */
+    private record Portion(Stream stream, List<Integer> days, boolean isMixed, long size) {
+        Portion add(int day, long observations) {
+            days.add(day);
+            return new Portion(stream, days, isMixed, size + observations);
+        }
+    }
 
     /** The days that the readings support, in portions of about {@link #OBSERVATIONS_AT_ONCE} observations. */
     private List<Portion> portions(Set<UUID> readings, String[] kinds) throws SQLException {
+        return readPortions("remove_days", shard, statements.uuids(readings), kinds);
+    }
+
+    private List<Portion> readPortions(String statement, Object... values) throws SQLException {
         List<Portion> portions = new ArrayList<>();
-        try (var s = statements.prepare("remove_days", shard, statements.uuids(readings), kinds);
+        try (var s = statements.prepare(statement, values);
                 var found = s.executeQuery()) {
-            long weight = 0;
             while (found.next()) {
                 var stream = Stream.of(found.getLong(1), found.getString(2), found.getString(5));
-                weight += found.getLong(4);
+                long observations = found.getLong(4);
                 if (portions.isEmpty()
                         || !portions.getLast().stream().equals(stream)
-                        || weight > OBSERVATIONS_AT_ONCE) {
-                    portions.add(new Portion(stream, new ArrayList<>(), found.getBoolean(6)));
-                    weight = found.getLong(4);
+                        || portions.getLast().size() + observations > OBSERVATIONS_AT_ONCE) {
+                    portions.add(new Portion(stream, new ArrayList<>(), found.getBoolean(6), 0));
                 }
-                portions.getLast().days().add(found.getInt(3));
+                portions.add(portions.removeLast().add(found.getInt(3), observations));
             }
         }
         return portions;
