@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * ahead-of-time cache, together with every class that implements one of their interfaces, so each command would load
  * and verify them again. Usage: {@code java UpgradeClassFiles.java lake.jar picocli}.
  */
+@SuppressWarnings("DefaultPackage") // It is run as a source file.
 final class UpgradeClassFiles {
     private static final ClassTransform TO_JAVA_8 = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)
             .andThen((builder, element) -> builder.with(

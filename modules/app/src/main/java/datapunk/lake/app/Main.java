@@ -40,6 +40,7 @@ public final class Main {
     }
 
     /** Cached classes need no jar, so its long directory can be read while the command is being built. */
+    @SuppressWarnings("ReturnValueIgnored") // The search opens the jar; what it finds is not needed.
     private static void openJarInBackground() {
         Thread.ofPlatform().name("open-jar").daemon().start(() -> Main.class.getResource("Main.class"));
     }

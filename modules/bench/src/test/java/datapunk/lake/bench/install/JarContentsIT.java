@@ -38,7 +38,8 @@ class JarContentsIT {
     @Test
     void hasPicocliInAFormatThatTheAotCacheAccepts() throws IOException {
         try (var jar = new ZipFile(JAR)) {
-            byte[] bytes = jar.getInputStream(jar.getEntry("picocli/CommandLine.class")).readAllBytes();
+            byte[] bytes = jar.getInputStream(jar.getEntry("picocli/CommandLine.class"))
+                    .readAllBytes();
             assertEquals(ClassFile.JAVA_8_VERSION, ClassFile.of().parse(bytes).majorVersion());
         }
     }

@@ -23,6 +23,11 @@ public enum Traffic {
         return closest;
     }
 
+    /** Returns the number that stands for it in the database, which is why the constants must keep their order. */
+    public int code() {
+        return ordinal();
+    }
+
     /** How finely its ways are kept. */
     List<Detail> details() {
         return Detail.ALL.stream().filter(d -> d.zoom() <= closest).toList();

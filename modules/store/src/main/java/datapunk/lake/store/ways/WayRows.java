@@ -126,7 +126,7 @@ public final class WayRows {
             for (var entry : packed.entrySet()) {
                 Key key = entry.getKey();
                 sink.take(new Row(
-                        key.traffic.ordinal(),
+                        key.traffic.code(),
                         key.detail.zoom(),
                         key.cell,
                         month,

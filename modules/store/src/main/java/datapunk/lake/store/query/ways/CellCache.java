@@ -38,7 +38,7 @@ final class CellCache {
 
     /** Lists those of some cells that have traces, in the order of their numbers. */
     static List<Cell> list(LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> numbers) {
-        return snapshot.rows("ways_version", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(numbers)).stream()
+        return snapshot.rows("ways_version", traffic.code(), detail.zoom(), LakeSnapshot.ints(numbers)).stream()
                 .map(row -> new Cell(snapshot.owner(), traffic, detail, row.getInteger(0), row.getString(1)))
                 .toList();
     }
@@ -57,10 +57,7 @@ final class CellCache {
         Cell any = missing.iterator().next();
         Map<Cell, List<BoundedPack>> packs = new HashMap<>();
         for (Row row : snapshot.rows(
-                "ways",
-                any.traffic().ordinal(),
-                any.detail().zoom(),
-                LakeSnapshot.ints(List.copyOf(byNumber.keySet())))) {
+                "ways", any.traffic().code(), any.detail().zoom(), LakeSnapshot.ints(List.copyOf(byNumber.keySet())))) {
             packs.computeIfAbsent(Objects.requireNonNull(byNumber.get(row.getInteger(1))), _ -> new ArrayList<>())
                     .add(new BoundedPack(LakeSnapshot.bytes(row, 0)));
         }

@@ -126,7 +126,7 @@ public final class WaysAnswer {
 
     private static Flights flights(LakeSnapshot snapshot, Hues hues, Selection selection) {
         var journeys = new Journeys();
-        snapshot.rows("ways", Traffic.AIR.ordinal(), Detail.FINEST.zoom(), LakeSnapshot.ints(List.of(TraceCells.WORLD)))
+        snapshot.rows("ways", Traffic.AIR.code(), Detail.FINEST.zoom(), LakeSnapshot.ints(List.of(TraceCells.WORLD)))
                 .forEach(row -> journeys.add(Traffic.AIR, LakeSnapshot.bytes(row, 0)));
         journeys.sort();
         var flights = new Flights(hues);
