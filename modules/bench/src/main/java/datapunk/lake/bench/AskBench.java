@@ -122,8 +122,7 @@ final class AskBench extends ServerBench {
 
     private void importSample(LakeProcess lake) throws IOException, InterruptedException {
         say("Importing and indexing the sample, which takes a few minutes.");
-        String id = lake.post("/api/imports/sample", new JsonObject()).getString("id");
-        JsonObject ledger = lake.awaitEnd(new LakeProcess.StartedImport(id, lake.key()));
+        JsonObject ledger = lake.importSample();
         if (!ledger.getString("status").equals("done")) {
             throw new IOException("The sample was not imported: " + ledger.encode());
         }

@@ -1,9 +1,7 @@
 package datapunk.lake.bench;
 
-import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.search.SearchClient;
 import datapunk.lake.servers.PrivatePostgres;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,8 +56,7 @@ final class CommandsBench extends ServerBench {
         check("--runs", runs, 1, 1_000);
         try (var lake = startWithoutEmbedding(folder, postgres)) {
             say("importing the sample");
-            String id = lake.post("/api/imports/sample", JsonObject.of()).getString("id");
-            lake.awaitEnd(new LakeProcess.StartedImport(id, lake.key()));
+            lake.importSample();
             lake.awaitDerived(lake.key());
             new SearchClient(lake).awaitWords(1);
         }

@@ -45,8 +45,7 @@ final class ShareBench extends ServerBench {
         check("--seconds", seconds, 1, 3_600);
         settings.put("LAKE_LIMIT_SHARE", "off");
         try (var lake = startWithoutEmbedding(folder, postgres)) {
-            String id = lake.post("/api/imports/sample", new JsonObject()).getString("id");
-            lake.awaitEnd(new LakeProcess.StartedImport(id, lake.key()));
+            lake.importSample();
             JsonArray trips = lake.json("/api/trips", lake.key()).getJsonArray("trips");
             LocalDate first =
                     LocalDate.parse(trips.getJsonObject(trips.size() / 2).getString("first_day"));

@@ -4,6 +4,7 @@ import datapunk.lake.sample.life.Address;
 import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.phone.PhoneFix;
 import datapunk.lake.sample.phone.SamplingIntervals;
 import datapunk.lake.sample.phone.Tracker;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Year;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,22 +58,29 @@ public final class SampleLife {
         }
     }
 
+    private final SamplePeriod period;
     private final Listener listener;
     private final Tracker pocket = new Tracker(SamplingIntervals.SPARSE, SEED + 1);
     private final Tracker drawer = new Tracker(IN_A_DRAWER, SEED + 2);
 
-    private SampleLife(Listener listener) {
+    private SampleLife(SamplePeriod period, Listener listener) {
+        this.period = period;
         this.listener = listener;
     }
 
     /** Tells the life from the beginning of one year to the end of another. */
     public static void tell(Year first, Year last, Listener listener) throws IOException {
-        new SampleLife(listener).tell(first, last);
+        tell(SamplePeriod.ofYears(first, last), listener);
     }
 
-    private void tell(Year first, Year last) throws IOException {
-        long start = first.atDay(1).atStartOfDay(ZoneOffset.UTC).toEpochSecond();
-        long end = last.plusYears(1).atDay(1).atStartOfDay(LifeGenerator.ZONE).toEpochSecond();
+    /** Tells a period of the life. A trip may last beyond its end, but no position does. */
+    public static void tell(SamplePeriod period, Listener listener) throws IOException {
+        new SampleLife(period, listener).tell();
+    }
+
+    private void tell() throws IOException {
+        long start = period.firstSecond();
+        long end = period.endSecond();
         LifeGenerator life = new LifeGenerator(LocalDate.ofYearDay(LifeGenerator.FIRST_YEAR, 1), SEED);
         Episode episode = life.next();
         while (episode.start() < end) {
@@ -99,8 +106,8 @@ public final class SampleLife {
             drawer.follow(atHome, fix -> fixes.add(new Recorded(fix.copy(), Phone.DRAWER.tag())));
             fixes.sort(Comparator.comparingLong(recorded -> recorded.fix().millis()));
         }
-        fixes.removeIf(recorded ->
-                GAPS.stream().anyMatch(gap -> gap.covers(recorded.fix().millis())));
+        fixes.removeIf(recorded -> recorded.fix().millis() >= period.endSecond() * 1000
+                || GAPS.stream().anyMatch(gap -> gap.covers(recorded.fix().millis())));
         listener.accept(episode, fixes, GAPS.stream().noneMatch(gap -> gap.overlaps(episode)));
     }
 

@@ -5,12 +5,12 @@ import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.TravelMode;
 import datapunk.lake.sample.phone.SamplingIntervals;
 import datapunk.lake.sample.phone.Tracker;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,62 +30,56 @@ import java.util.zip.ZipOutputStream;
  * as GPX, the everyday life, and some files without any history. Every call writes the same bytes.
  */
 public final class SampleTakeout {
-    private static final LocalDateTime WRITTEN = LocalDateTime.of(LifeGenerator.LAST_YEAR + 1, 1, 4, 9, 30);
     private static final String HISTORY = "Takeout/Location History (Timeline)/";
 
     private final ZipOutputStream zip;
     private final LocalDate firstDay;
-    private final Year first;
-    private final Year last;
+    private final SamplePeriod period;
     private final List<Trip> hikes = new ArrayList<>();
     private final Everyday everyday;
     private SemanticMonth month = new SemanticMonth();
     private YearMonth monthOf;
 
-    private SampleTakeout(ZipOutputStream zip, LocalDate firstDay, Year last) {
+    private SampleTakeout(ZipOutputStream zip, SamplePeriod period, LocalDate firstDay) {
         this.zip = zip;
         this.firstDay = firstDay;
-        this.first = Year.from(firstDay);
-        this.last = last;
+        this.period = period;
         this.monthOf = YearMonth.from(firstDay);
-        this.everyday = new Everyday(first, last);
+        this.everyday = new Everyday(period);
     }
 
-    /** Writes all eleven years into a zip; an existing file is overwritten. */
+    /** Writes the fixed eleven years into a zip; an existing file is overwritten. A photo is only its sidecar. */
     public static void write(Path file) throws IOException {
-        write(file, Year.of(LifeGenerator.FIRST_YEAR), Year.of(LifeGenerator.LAST_YEAR));
+        write(file, SamplePeriod.FIXED, false);
     }
 
-    /** Writes the years from the first to the last into a zip; an existing file is overwritten. */
+    /** The same for the years from the first to the last. */
     public static void write(Path file, Year first, Year last) throws IOException {
-        write(file, first, last, false);
+        write(file, SamplePeriod.ofYears(first, last), false);
     }
 
-    /** The same, perhaps with PDFs and a picture for each photo. Without pictures, a photo is only its sidecar. */
-    public static void write(Path file, Year first, Year last, boolean withPictures) throws IOException {
-        try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
-            write(out, first, last, withPictures);
+    /** Writes a period with everything that the demo shows, such as PDFs and a picture for each photo. */
+    public static void writeDemo(Path file, SamplePeriod period) throws IOException {
+        write(file, period, true);
+    }
+
+    private static void write(Path file, SamplePeriod period, boolean withPictures) throws IOException {
+        try (var zip = openZip(file)) {
+            new SampleTakeout(zip, period, period.firstDay()).write(withPictures, Optional.empty());
         }
     }
 
-    /** Writes all eleven years with their pictures, for the demo. */
-    public static void writeWithPictures(Path file) throws IOException {
-        write(file, Year.of(LifeGenerator.FIRST_YEAR), Year.of(LifeGenerator.LAST_YEAR), true);
-    }
-
-    static void write(OutputStream out, Year first, Year last, boolean withPictures) throws IOException {
-        ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
+    private static ZipOutputStream openZip(Path file) throws IOException {
+        var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16));
         zip.setLevel(Deflater.BEST_SPEED);
-        new SampleTakeout(zip, first.atDay(1), last).write(withPictures, Optional.empty());
-        zip.finish();
+        return zip;
     }
 
     /** Writes the life from a day until its end, with pictures, as recorded by one phone at these intervals. */
     public static void writeSince(Path file, LocalDate firstDay, SamplingIntervals intervals) throws IOException {
-        try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
-            zip.setLevel(Deflater.BEST_SPEED);
-            new SampleTakeout(zip, firstDay, Year.of(LifeGenerator.LAST_YEAR))
-                    .write(true, Optional.of(new Tracker(intervals, 1)));
+        var years = SamplePeriod.ofYears(Year.from(firstDay), Year.of(LifeGenerator.LAST_YEAR));
+        try (var zip = openZip(file)) {
+            new SampleTakeout(zip, years, firstDay).write(true, Optional.of(new Tracker(intervals, 1)));
         }
     }
 
@@ -99,7 +93,9 @@ public final class SampleTakeout {
     }
 
     private void write(boolean withPictures, Optional<Tracker> tracker) throws IOException {
-        put("Takeout/archive_browser.html", OtherFiles.archiveBrowser(first, last));
+        put(
+                "Takeout/archive_browser.html",
+                OtherFiles.archiveBrowser(Year.from(firstDay), Year.from(period.lastDay())));
         begin(HISTORY + "Records.json");
         RecordsJsonWriter records = new RecordsJsonWriter(zip);
         tell((episode, fixes, _) -> {
@@ -129,7 +125,7 @@ public final class SampleTakeout {
     }
 
     private void tell(SampleLife.Listener listener) throws IOException {
-        SampleLife.tell(first, last, (episode, fixes, isRecorded) -> {
+        SampleLife.tell(period, (episode, fixes, isRecorded) -> {
             if (!SampleLife.dateOf(episode.end()).isBefore(firstDay)) {
                 listener.accept(episode, fixes, isRecorded);
             }
@@ -144,7 +140,7 @@ public final class SampleTakeout {
             month = new SemanticMonth();
             monthOf = of;
         }
-        if (!isRecorded) {
+        if (!isRecorded || episode.end() > period.endSecond()) {
             return;
         }
         long phone = Phone.at(episode.start() * 1000).tag();
@@ -180,7 +176,7 @@ public final class SampleTakeout {
 
     private void begin(String name) throws IOException {
         ZipEntry entry = new ZipEntry(name);
-        entry.setTimeLocal(WRITTEN);
+        entry.setTimeLocal(LocalDateTime.ofInstant(period.end(), LifeGenerator.ZONE));
         zip.putNextEntry(entry);
     }
 }

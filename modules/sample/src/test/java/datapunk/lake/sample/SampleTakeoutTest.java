@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.sample.life.SamplePeriod;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -42,10 +42,10 @@ class SampleTakeoutTest {
     private List<TakeoutParser.Fix> fixes = List.of();
 
     @BeforeAll
-    void write() throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SampleTakeout.write(out, FIRST, LAST, true);
-        zip = out.toByteArray();
+    void write(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("first.zip");
+        SampleTakeout.writeDemo(file, SamplePeriod.ofYears(FIRST, LAST));
+        zip = Files.readAllBytes(file);
         entries = entriesOf(zip);
         fixes = TakeoutParser.fixes(new ByteArrayInputStream(entries.get(HISTORY + "Records.json")));
     }
@@ -53,7 +53,7 @@ class SampleTakeoutTest {
     @Test
     void anExistingFileIsOverwrittenWithTheSameBytes(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("takeout.zip"), "x".repeat(100));
-        SampleTakeout.write(file, FIRST, LAST, true);
+        SampleTakeout.writeDemo(file, SamplePeriod.ofYears(FIRST, LAST));
         assertArrayEquals(zip, Files.readAllBytes(file));
     }
 

@@ -254,6 +254,8 @@ class CliIT {
         SampleYear.offer(data);
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
+            assertTrue(program.run("demo", "--end", "2025-12-30").err().contains("between 2025-12-31 and today"));
+            assertTrue(program.run("demo", "--end", "2025-12-31").err().contains("exists already and keeps its end"));
             var commandResult = program.run("demo", "--exit", "--json");
             assertEquals(0, commandResult.code(), commandResult::toString);
             assertTrue(

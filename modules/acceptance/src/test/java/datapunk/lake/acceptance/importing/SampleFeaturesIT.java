@@ -8,6 +8,7 @@ import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.sample.SampleTakeout;
+import datapunk.lake.sample.life.SamplePeriod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -72,7 +73,7 @@ class SampleFeaturesIT {
     /** Writes the last year, without the bulk of its points, measurements and photos. */
     private static void writeSample(Path data) throws IOException {
         Path archive = Files.createDirectory(data.resolve("sample")).resolve("eleven-years.zip");
-        SampleTakeout.write(archive, Year.of(2025), Year.of(2025), true);
+        SampleTakeout.writeDemo(archive, SamplePeriod.ofYears(Year.of(2025), Year.of(2025)));
         try (var zip = FileSystems.newFileSystem(archive);
                 var files = Files.walk(zip.getPath("/"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

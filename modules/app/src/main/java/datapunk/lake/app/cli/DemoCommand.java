@@ -11,18 +11,26 @@ import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.SampleFile;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.sample.life.SamplePeriod;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Starts the lake, imports the sample and shows the map. */
 @Command(
         name = "demo",
-        description = "Start the server and import eleven years of sample data.",
+        description = "Start the server and import eleven years of sample data, up to now.",
         footer = "Remove the sample data in the web interface, or with the undo command.")
 final class DemoCommand implements Callable<Integer> {
     @Mixin
@@ -31,17 +39,41 @@ final class DemoCommand implements Callable<Integer> {
     @Option(names = "--exit", description = "Stop after importing the sample data.")
     private boolean exit;
 
+    @Option(
+            names = "--end",
+            paramLabel = "DATE",
+            description = "End the sample on this day, so that it is the same on every machine: 2025-12-31 or later.")
+    private @Nullable LocalDate end;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     private int code;
 
     @Override
     public Integer call() throws InterruptedException {
         LakeConfig config = options.config().opened();
-        var sample = new SampleFile(config.data());
+        SampleFile sample = end == null ? new SampleFile(config.data()) : chooseFixed(config.data(), end);
         if (Files.notExists(config.data())) {
             sample.generateInBackground();
         }
         UpCommand.serve(config, StartMode.FIRST, options, lake -> importSample(lake, sample), exit);
         return code;
+    }
+
+    private SampleFile chooseFixed(Path data, LocalDate lastDay) {
+        LocalDate earliest = SamplePeriod.FIXED.lastDay();
+        if (lastDay.isBefore(earliest) || lastDay.isAfter(LocalDate.now(ZoneId.systemDefault()))) {
+            throw new ParameterException(spec.commandLine(), "--end must lie between " + earliest + " and today.");
+        }
+        var sample = new SampleFile(data, SamplePeriod.until(lastDay));
+        sample.findExisting().ifPresent(archive -> {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "The sample " + archive + " exists already and keeps its end. Leave out --end, or set LAKE_DATA"
+                            + " to a new folder.");
+        });
+        return sample;
     }
 
     private void importSample(RunningLake lake, SampleFile sample) {

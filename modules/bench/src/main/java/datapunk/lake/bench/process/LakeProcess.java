@@ -1,5 +1,7 @@
 package datapunk.lake.bench.process;
 
+import datapunk.lake.sample.SampleTakeout;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.buffer.Buffer;
@@ -42,9 +44,11 @@ public final class LakeProcess implements AutoCloseable {
     private final int port;
     private final String key;
     private final double readySeconds;
+    private final Path data;
 
-    private LakeProcess(Process process, int port, String key, double readySeconds) {
+    private LakeProcess(Process process, Path data, int port, String key, double readySeconds) {
         this.process = process;
+        this.data = data;
         this.port = port;
         this.key = key;
         this.readySeconds = readySeconds;
@@ -86,7 +90,7 @@ public final class LakeProcess implements AutoCloseable {
             properties.load(in);
         }
         return new LakeProcess(
-                process, Integer.parseInt(properties.getProperty("port")), properties.getProperty("key"), ready);
+                process, data, Integer.parseInt(properties.getProperty("port")), properties.getProperty("key"), ready);
     }
 
     /** Its process id. */
@@ -102,6 +106,14 @@ public final class LakeProcess implements AutoCloseable {
     /** The port of its API. */
     public int port() {
         return port;
+    }
+
+    /** Imports the demo's sample with its fixed end, so that every run has the same data, and returns the report. */
+    public JsonObject importSample() throws IOException, InterruptedException {
+        Path archive = Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip");
+        SampleTakeout.writeDemo(archive, SamplePeriod.FIXED);
+        return awaitEnd(
+                new StartedImport(post("/api/imports/sample", new JsonObject()).getString("id"), key));
     }
 
     /** Sends JSON as the owner. @return the answer */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.sample.SampleTakeout;
+import datapunk.lake.sample.life.SamplePeriod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class SampleAnswersTest {
     @BeforeAll
     void readSample(@TempDir Path folder) throws IOException {
         Path archive = folder.resolve("sample.zip");
-        SampleTakeout.writeWithPictures(archive);
+        SampleTakeout.writeDemo(archive, SamplePeriod.FIXED);
         try (var zip = new ZipFile(archive.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 if (!entry.getName().matches(".*(\\.png|Records\\.json)")) {

@@ -7,7 +7,6 @@ import datapunk.lake.sample.everyday.files.Thing.WholeDays;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.SeededRandom;
 import java.time.LocalDate;
-import java.time.Year;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,11 +22,14 @@ final class Agenda implements Habit {
         this.phrases = phrases;
     }
 
-    /** The birthdays of everybody, which come back every year from this one on. */
-    void addBirthdays(Year from, Consumer<Thing> things) {
+    /** The birthdays of everybody, which come back every year from this day on. */
+    void addBirthdays(LocalDate from, Consumer<Thing> things) {
         for (List<String> birthday : phrases.all("birthday")) {
             LocalDate born = LocalDate.parse(birthday.get(1));
-            LocalDate first = born.withYear(from.getValue());
+            LocalDate first = born.withYear(from.getYear());
+            if (first.isBefore(from)) {
+                first = first.plusYears(1);
+            }
             String title = birthday.getFirst() + "'s birthday";
             things.accept(new WholeDays(first, first.plusDays(1), title, "Born in " + born.getYear(), "FREQ=YEARLY"));
         }

@@ -6,9 +6,10 @@ import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Chat;
 import datapunk.lake.sample.life.Address;
 import datapunk.lake.sample.life.Episode.Stay;
-import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,14 +21,16 @@ final class Chatter implements Habit {
     private static final double DAY_OUT = 15_000;
 
     private final Phrases phrases;
+    private final LocalDate firstDay;
 
-    Chatter(Phrases phrases) {
+    Chatter(Phrases phrases, SamplePeriod period) {
         this.phrases = phrases;
+        this.firstDay = period.findStartOfLastMonths(12);
     }
 
     @Override
     public void follow(Day day, SeededRandom random, Consumer<Thing> things) {
-        if (day.date().getYear() != LifeGenerator.LAST_YEAR) {
+        if (day.date().isBefore(firstDay)) {
             return;
         }
         for (Stay stay : day.stays()) {

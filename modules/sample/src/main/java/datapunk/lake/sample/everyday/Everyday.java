@@ -9,10 +9,9 @@ import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import java.io.IOException;
-import java.time.Year;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -34,21 +33,19 @@ public final class Everyday {
     private final List<Habit> habits;
     private final Habit bedtime;
     private final Habit steps;
-    private final Habit runningPlan = new RunningPlan();
-    private final Habit chatter = new Chatter(phrases);
+    private final Habit runningPlan;
+    private final Habit chatter;
     private final Habit otherServices = new OtherServices(phrases);
     private final List<Thing> demoThings = new ArrayList<>();
     private final Wearable wearable;
     private final Days days = new Days(this::live);
     private final List<Episode> sinceHome = new ArrayList<>();
     private final List<Thing> things = new ArrayList<>();
-    private final long first;
-    private final long end;
+    private final SamplePeriod period;
 
-    /** An everyday life from the beginning of one year to the end of another, of which the steps are counted. */
-    public Everyday(Year from, Year to) {
-        first = from.atDay(1).atStartOfDay(ZoneOffset.UTC).toEpochSecond();
-        end = to.plusYears(1).atDay(1).atStartOfDay(LifeGenerator.ZONE).toEpochSecond();
+    /** The everyday life of a period. */
+    public Everyday(SamplePeriod period) {
+        this.period = period;
         Agenda agenda = new Agenda(phrases);
         habits = List.of(
                 new Photographer(phrases),
@@ -58,9 +55,11 @@ public final class Everyday {
                 new ScreenTime(phrases),
                 new Training());
         bedtime = new Bedtime(phrases);
-        steps = new StepCounter(to);
-        wearable = new Wearable(to);
-        agenda.addBirthdays(from, things::add);
+        steps = new StepCounter(period);
+        runningPlan = new RunningPlan(period);
+        chatter = new Chatter(phrases, period);
+        wearable = new Wearable(period);
+        agenda.addBirthdays(period.firstDay(), things::add);
     }
 
     /** Adds what happened next. */
@@ -108,7 +107,7 @@ public final class Everyday {
     List<Thing> end() {
         days.end();
         return things.stream()
-                .filter(thing -> thing.second() >= first && thing.second() < end)
+                .filter(thing -> period.contains(thing.second()))
                 .sorted(Comparator.comparingLong(Thing::second))
                 .toList();
     }
@@ -116,7 +115,7 @@ public final class Everyday {
     /** What was measured until {@link #end}. */
     List<BodyPoint> bodyPoints() {
         return wearable.points().stream()
-                .filter(point -> point.end() >= first && point.end() < end)
+                .filter(point -> period.contains(point.end()))
                 .toList();
     }
 
@@ -131,7 +130,7 @@ public final class Everyday {
         List<Thing> all = end();
         Map<Long, ThingFiles.Attachment> attachments = new HashMap<>();
         if (pictures.isPresent() && printer.isPresent()) {
-            for (Paper paper : plans.listPapers(first, end)) {
+            for (Paper paper : plans.listPapers(period.firstSecond(), period.endSecond())) {
                 byte[] pdf = paper.print(printer.get());
                 if (paper.isAttached()) {
                     attachments.put(
@@ -142,7 +141,7 @@ public final class Everyday {
                     pictures.get().put("Takeout/Drive/Travel/" + paper.name(), pdf);
                 }
             }
-            demoThings.removeIf(thing -> thing.second() < first || thing.second() >= end);
+            demoThings.removeIf(thing -> !period.contains(thing.second()));
             DemoFiles.writeServices(demoThings, files);
             DemoFiles.writeAlbums(all, files, pictures.get());
             DemoFiles.writeGeofences(files);

@@ -2,9 +2,9 @@ package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.life.Address;
-import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.life.OffStreetRoutes;
 import datapunk.lake.sample.life.Route;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import datapunk.lake.sample.life.TravelMode;
 import java.time.DayOfWeek;
@@ -15,15 +15,21 @@ import java.util.function.Consumer;
 
 /** A short run on Tuesdays and a long one on Saturdays in the last months, each on a new loop and without the phone. */
 final class RunningPlan implements Habit {
-    static final LocalDate START = LocalDate.of(LifeGenerator.LAST_YEAR, 9, 1);
+    static final int MONTHS = 4;
 
     private static final int CORNERS = 7;
     private static final double METRES_PER_DEGREE = 111_195;
 
+    private final LocalDate start;
+
+    RunningPlan(SamplePeriod period) {
+        start = period.findStartOfLastMonths(MONTHS);
+    }
+
     @Override
     public void follow(Day day, SeededRandom random, Consumer<Thing> things) {
         DayOfWeek weekday = day.date().getDayOfWeek();
-        if (day.date().isBefore(START) || (weekday != DayOfWeek.TUESDAY && weekday != DayOfWeek.SATURDAY)) {
+        if (day.date().isBefore(start) || (weekday != DayOfWeek.TUESDAY && weekday != DayOfWeek.SATURDAY)) {
             return;
         }
         boolean isLong = weekday == DayOfWeek.SATURDAY;

@@ -3,26 +3,27 @@ package datapunk.lake.sample.everyday;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Steps;
 import datapunk.lake.sample.life.Episode.Trip;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import datapunk.lake.sample.life.TravelMode;
-import java.time.Year;
+import java.time.LocalDate;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Counts the steps of a year by the quarter of an hour: on the way, and now and then at home and at work. */
+/** Counts the steps of the last year by the quarter of an hour: on the way, and now and then at home and at work. */
 final class StepCounter implements Habit {
     private static final int QUARTER = 900;
     private static final double ABOUT_THE_HOUSE = 0.65;
 
-    private final Year year;
+    private final LocalDate firstDay;
 
-    StepCounter(Year year) {
-        this.year = year;
+    StepCounter(SamplePeriod period) {
+        this.firstDay = period.findStartOfLastYear();
     }
 
     @Override
     public void follow(Day day, SeededRandom random, Consumer<Thing> things) {
-        if (day.date().getYear() != year.getValue()) {
+        if (day.date().isBefore(firstDay)) {
             return;
         }
         TreeMap<Long, Steps> quarters = new TreeMap<>();

@@ -3,33 +3,34 @@ package datapunk.lake.sample.everyday;
 import datapunk.lake.sample.everyday.files.BodyPoint;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.Episode.Trip;
-import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.Year;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a phone, a watch and a scale measure. Each device starts later than the last, which keeps the sample small. */
 final class Wearable {
-    /** The first day with sleep. Until then, the watch is worn all day only on Mondays. */
-    static final LocalDate WORN_AT_NIGHT = LocalDate.of(LifeGenerator.LAST_YEAR - 1, 1, 1);
-    /** The first day with sleep phases. */
-    static final LocalDate NEW_WATCH = LocalDate.of(LifeGenerator.LAST_YEAR, 7, 1);
-
     private static final int HOUR = 3600;
     private static final int SHORTEST_NIGHT = 4 * HOUR;
 
-    private final Year countedByQuarter;
+    /** The first day with sleep. Until then, the watch is worn all day only on Mondays. */
+    private final LocalDate wornAtNight;
+    /** The first day with sleep phases. */
+    private final LocalDate newWatch;
+
+    private final LocalDate countedByQuarter;
     private final List<BodyPoint> points = new ArrayList<>();
     /** When the person arrived at the place of the coming night. */
     private long arrival = Long.MAX_VALUE;
 
     /** Counts daily steps except in the year that {@link StepCounter} covers. */
-    Wearable(Year countedByQuarter) {
-        this.countedByQuarter = countedByQuarter;
+    Wearable(SamplePeriod period) {
+        wornAtNight = period.findStartOfLastMonths(24);
+        newWatch = period.findStartOfLastMonths(6);
+        countedByQuarter = period.findStartOfLastYear();
     }
 
     List<BodyPoint> points() {
@@ -38,16 +39,16 @@ final class Wearable {
 
     /** Measures the next day and the night before it. */
     void follow(Day day, SeededRandom random) {
-        if (day.date().getYear() != countedByQuarter.getValue()) {
+        if (day.date().isBefore(countedByQuarter)) {
             countSteps(day, random);
         }
         if (day.episodes().getFirst() instanceof Stay morning) {
-            if (!day.date().isBefore(WORN_AT_NIGHT)) {
+            if (!day.date().isBefore(wornAtNight)) {
                 sleep(day.date(), morning, random);
             }
             boolean isMondayWithWatch =
                     day.date().getDayOfWeek() == DayOfWeek.MONDAY && !day.date().isBefore(Training.WATCH);
-            if (isMondayWithWatch || !day.date().isBefore(WORN_AT_NIGHT)) {
+            if (isMondayWithWatch || !day.date().isBefore(wornAtNight)) {
                 measureHeartRate(day, morning, random);
             }
             if (!day.date().isBefore(Training.WATCH) && morning.address().equals(day.home())) {
@@ -76,7 +77,7 @@ final class Wearable {
         if (end - start < SHORTEST_NIGHT) {
             return;
         }
-        if (date.isBefore(NEW_WATCH)) {
+        if (date.isBefore(newWatch)) {
             points.add(new BodyPoint(BodyPoint.Type.SLEEP, start, end, BodyPoint.ASLEEP));
             return;
         }
@@ -101,7 +102,7 @@ final class Wearable {
 
     /** Workouts have their own heart rates, so these are taken only during stays. */
     private void measureHeartRate(Day day, Stay morning, SeededRandom random) {
-        double resting = 58 - (ChronoUnit.DAYS.between(WORN_AT_NIGHT, day.date()) / 180.0) + random.between(-3.0, 3.0);
+        double resting = 58 - (ChronoUnit.DAYS.between(wornAtNight, day.date()) / 180.0) + random.between(-3.0, 3.0);
         for (int hour = 2; hour < 24; hour += 3) {
             long at = Clocks.second(morning.address(), day.date(), hour + random.nextDouble());
             long rate = Math.round(resting + (hour < 7 ? random.between(-4, 2) : random.between(6, 38)));
@@ -114,7 +115,7 @@ final class Wearable {
     /** Once a week, and on most days since the new watch. The weight peaks in the lockdowns and in each winter. */
     private void weigh(Day day, Stay morning, SeededRandom random) {
         LocalDate date = day.date();
-        if (date.isBefore(NEW_WATCH) ? date.getDayOfWeek() != DayOfWeek.MONDAY : random.chance(0.2)) {
+        if (date.isBefore(newWatch) ? date.getDayOfWeek() != DayOfWeek.MONDAY : random.chance(0.2)) {
             return;
         }
         double years = ChronoUnit.DAYS.between(LocalDate.of(2021, 2, 1), date) / 365.25;

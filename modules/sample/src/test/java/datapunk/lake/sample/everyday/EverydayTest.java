@@ -16,6 +16,7 @@ import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.life.Route;
+import datapunk.lake.sample.life.SamplePeriod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ class EverydayTest {
     }
 
     private static Everyday lived() {
-        Everyday everyday = new Everyday(FIRST, LAST);
+        Everyday everyday = new Everyday(SamplePeriod.FIXED);
         LIFE.values().forEach(everyday::add);
         return everyday;
     }
@@ -232,7 +233,7 @@ class EverydayTest {
 
     private static boolean isPlanned(Workout workout) {
         LocalDate date = date(workout.second());
-        return !date.isBefore(RunningPlan.START)
+        return !date.isBefore(SamplePeriod.FIXED.findStartOfLastMonths(RunningPlan.MONTHS))
                 && Set.of(DayOfWeek.TUESDAY, DayOfWeek.SATURDAY).contains(date.getDayOfWeek());
     }
 
