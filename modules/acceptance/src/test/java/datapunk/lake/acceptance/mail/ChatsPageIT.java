@@ -11,6 +11,7 @@ import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.sample.picture.Landscape;
+import datapunk.lake.sample.picture.Scenery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class ChatsPageIT extends BrowserTestCase {
         }
         Files.writeString(folder.resolve("WhatsApp Chat with Ada.txt"), longChat(LENGTH));
         Files.writeString(folder.resolve("WhatsApp Chat with Hikers.txt"), GROUP);
-        Files.write(folder.resolve("IMG-20210513-WA0001.png"), Landscape.png(1_620_900_000, 46.5, 7.9, 2000));
+        Files.write(folder.resolve("IMG-20210513-WA0001.png"), Landscape.png(1_620_900_000, 7.9, Scenery.MOUNTAINS, 0));
         Files.writeString(folder.resolve("sms.xml"), SMS);
         Files.writeString(folder.resolve("calls.xml"), CALLS);
         Files.writeString(

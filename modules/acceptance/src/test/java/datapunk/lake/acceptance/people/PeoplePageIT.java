@@ -7,6 +7,7 @@ import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.sample.picture.Landscape;
+import datapunk.lake.sample.picture.Scenery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class PeoplePageIT extends BrowserTestCase {
         Files.writeString(folder.resolve("mail.mbox"), MAILBOX);
         Files.writeString(folder.resolve("WhatsApp Chat with Maren Holm.txt"), CHAT);
         Files.writeString(folder.resolve("WhatsApp Chat with Hikers.txt"), GROUP);
-        Files.write(folder.resolve("summit.png"), Landscape.png(1_620_900_000, 46.5, 7.9, 2000));
+        Files.write(folder.resolve("summit.png"), Landscape.png(1_620_900_000, 7.9, Scenery.MOUNTAINS, 0));
         Files.writeString(folder.resolve("summit.png.json"), SIDECAR);
         load(folder);
     }

@@ -10,6 +10,7 @@ import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.Route;
 import datapunk.lake.sample.life.SeededRandom;
 import datapunk.lake.sample.life.TravelMode;
+import datapunk.lake.sample.picture.Scenery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -81,7 +82,8 @@ final class Photographer implements Habit {
                         place.lon() + east,
                         place.altitude(),
                         people(day, place, occasion),
-                        description(place.name(), occasion));
+                        description(place.name(), occasion),
+                        Scenery.choose(place.name(), place.altitude()));
             }
             case Trip trip -> {
                 Route.Traveller traveller = trip.route().traveller();
@@ -92,7 +94,8 @@ final class Photographer implements Habit {
                         traveller.lon(),
                         traveller.altitude(),
                         people(day, trip.from(), occasion),
-                        trip.mode() == TravelMode.HIKING ? description("hike", occasion) : "");
+                        trip.mode() == TravelMode.HIKING ? description("hike", occasion) : "",
+                        Scenery.choose(trip.mode() == TravelMode.HIKING ? "hike" : "ferry", traveller.altitude()));
             }
         };
     }

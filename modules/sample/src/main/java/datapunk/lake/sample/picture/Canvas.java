@@ -14,6 +14,9 @@ import java.util.zip.Deflater;
 final class Canvas {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1a, '\n'};
     private static final byte INDEXED = 3;
+    private static final byte[] TIFF_HEADER = {'M', 'M', 0, 42};
+    private static final short MODEL_TAG = 0x0110;
+    private static final short ASCII_TYPE = 2;
 
     final int width;
     final int height;
@@ -74,6 +77,7 @@ final class Canvas {
                         .put((byte) 8)
                         .put(INDEXED)
                         .array());
+        chunk(out, "eXIf", describeCamera());
         chunk(out, "PLTE", Arrays.copyOf(palette.array(), palette.position()));
         var data = new ByteArrayOutputStream();
         try (var deflater = new Deflater(Deflater.BEST_SPEED)) {
@@ -87,6 +91,24 @@ final class Canvas {
         chunk(out, "IDAT", data.toByteArray());
         chunk(out, "IEND", new byte[0]);
         return out.toByteArray();
+    }
+
+    /** Returns EXIF data with only the camera's model. A PNG without a camera would be taken for a screenshot. */
+    private static byte[] describeCamera() {
+        byte[] model = "Sample Phone\0".getBytes(StandardCharsets.US_ASCII);
+        int directory = 8;
+        int values = directory + 18;
+        return ByteBuffer.allocate(values + model.length)
+                .put(TIFF_HEADER)
+                .putInt(directory)
+                .putShort((short) 1) // The number of entries.
+                .putShort(MODEL_TAG)
+                .putShort(ASCII_TYPE)
+                .putInt(model.length)
+                .putInt(values)
+                .putInt(0) // There is no next directory.
+                .put(model)
+                .array();
     }
 
     private static void chunk(ByteArrayOutputStream out, String type, byte[] data) {

@@ -3,14 +3,14 @@ package datapunk.lake.sample.picture;
 import datapunk.lake.sample.life.SeededRandom;
 import java.util.List;
 
-/** A picture whose scenery follows from a position, and whose light follows from the time. It is deterministic. */
+/** A picture of a scenery, whose light follows from the time. It is deterministic. */
 public final class Landscape {
     private static final int LONG_SIDE = 840;
     private static final int SHORT_SIDE = 560;
     private static final int SKY_BANDS = 40;
     private static final int LAYERS = 4;
-    private static final double MOUNTAINS_ABOVE_METRES = 400;
     private static final int WHITE = 0xffffff;
+    private static final int GRASS = 0x9cc96b;
 
     /** RGB values of the sky at the top and at the horizon, of the sun, and of the nearest ground. */
     private record Light(int zenith, int horizon, int sun, int ground) {}
@@ -41,21 +41,48 @@ public final class Landscape {
         horizon = (int) (canvas.height * random.between(0.52, 0.68));
     }
 
-    /** The PNG for a time in UTC seconds, a position in degrees and an altitude in metres. */
-    public static byte[] png(long second, double latitude, double longitude, double altitude) {
+    /** The PNG for a time in UTC seconds and a longitude in degrees, with some people in the foreground. */
+    public static byte[] png(long second, double longitude, Scenery scenery, int people) {
         var picture = new Landscape(second, longitude);
+        var props = new Props(picture.canvas, picture.random);
         picture.sky();
-        long place = SeededRandom.hash(Math.round(latitude * 100), Math.round(longitude * 100));
-        if (altitude > MOUNTAINS_ABOVE_METRES) {
-            picture.mountains();
-        } else {
-            switch (Math.floorMod(place + (picture.random.chance(0.3) ? 1 : 0), 3)) {
-                case 0 -> picture.town();
-                case 1 -> picture.sea();
-                default -> picture.hills();
-            }
-        }
+        picture.draw(scenery, props);
+        props.drawPeople(people);
         return picture.canvas.png();
+    }
+
+    private void draw(Scenery scenery, Props props) {
+        switch (scenery) {
+            case TOWN -> town(130, 0.9);
+            case SKYLINE -> town(330, 0);
+            case SEA -> sea();
+            case HILLS -> hills();
+            case MOUNTAINS -> mountains();
+            case LAKE -> {
+                ridge(0, horizon);
+                sea();
+            }
+            case PARK -> {
+                drawLawn(props);
+                props.drawTrees(canvas.height - 50, 110);
+            }
+            case TEMPLE -> {
+                drawLawn(props);
+                props.drawTemple(baseline(2));
+            }
+            case MARKET -> {
+                town(130, 0.9);
+                canvas.rectangle(0, baseline(3), canvas.width, canvas.height, ground(0));
+                props.drawStalls(canvas.height - 40);
+            }
+            case GALLERY -> props.drawGallery();
+            case ROOM -> props.drawRoom(light.zenith());
+        }
+    }
+
+    private void drawLawn(Props props) {
+        canvas.rectangle(0, horizon, canvas.width, canvas.height, canvas.colour(GRASS, light.ground(), 0.4));
+        props.drawTrees(horizon + 10, 45);
     }
 
     private int anyX() {
@@ -90,17 +117,20 @@ public final class Landscape {
 
     private void mountains() {
         for (int layer = 0; layer < LAYERS - 1; layer++) {
-            byte rock = ground(layer);
-            byte snow = canvas.colour(light.horizon(), WHITE, 0.7);
-            int bottom = baseline(layer + 1);
-            for (int x = -random.between(0, 100); x < canvas.width + 150; x += random.between(130, 240)) {
-                int height = random.between(160, 300) - 40 * layer;
-                canvas.peak(x, bottom - height, height, bottom, rock);
-                canvas.peak(x, bottom - height, height / 5, bottom - height + (layer == 0 ? height / 5 : 0), snow);
-            }
-            canvas.rectangle(0, bottom, canvas.width, canvas.height, rock);
+            ridge(layer, baseline(layer + 1));
         }
         slope(LAYERS - 1);
+    }
+
+    private void ridge(int layer, int bottom) {
+        byte rock = ground(layer);
+        byte snow = canvas.colour(light.horizon(), WHITE, 0.7);
+        for (int x = -random.between(0, 100); x < canvas.width + 150; x += random.between(130, 240)) {
+            int height = random.between(160, 300) - 40 * layer;
+            canvas.peak(x, bottom - height, height, bottom, rock);
+            canvas.peak(x, bottom - height, height / 5, bottom - height + (layer == 0 ? height / 5 : 0), snow);
+        }
+        canvas.rectangle(0, bottom, canvas.width, canvas.height, rock);
     }
 
     private void hills() {
@@ -124,15 +154,15 @@ public final class Landscape {
         }
     }
 
-    private void town() {
+    private void town(int tallest, double shareOfGables) {
         byte window = canvas.colour(light.sun(), light.horizon(), 0.4);
         for (int layer = 0; layer < LAYERS; layer += layer == 0 ? 1 : 2) {
             byte wall = ground(layer);
             for (int x = -random.between(0, 40); x < canvas.width; ) {
                 int width = 20 * random.between(2, 4) + 10;
-                int top = baseline(layer) - random.between(10, 130);
+                int top = baseline(layer) - random.between(10, tallest);
                 canvas.rectangle(x, top, x + width, canvas.height, wall);
-                canvas.peak(x + width / 2, top - (random.chance(0.6) ? width / 2 : 0), width / 2, top, wall);
+                canvas.peak(x + width / 2, top - (random.chance(shareOfGables) ? width / 2 : 0), width / 2, top, wall);
                 for (int y = top + 14; layer > 0 && y < canvas.height - 20; y += 28) {
                     for (int left = x + 10; left < x + width - 10; left += 20) {
                         canvas.rectangle(left, y, left + (random.chance(0.45) ? 9 : 0), y + 14, window);

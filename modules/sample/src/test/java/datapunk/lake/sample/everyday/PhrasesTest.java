@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.sample.everyday.Phrases.Occasion;
 import datapunk.lake.sample.life.SeededRandom;
+import datapunk.lake.sample.picture.Scenery;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,18 @@ class PhrasesTest {
         assertEquals("Samira Amrani <samira@amrani.example>", mail.getFirst());
         assertTrue(phrases.any("mail Friends on Korreweg", on(SUNDAY)).orElseThrow().stream()
                 .noneMatch(part -> part.startsWith("tea") || part.startsWith("six")));
+    }
+
+    @Test
+    void everyPlaceWithPhotosHasAScenery() {
+        for (String section : phrases.names()) {
+            if (section.startsWith("photo ")) {
+                assertTrue(
+                        Scenery.findListed(section.substring("photo ".length())).isPresent(), section);
+            }
+        }
+        assertEquals(Scenery.TEMPLE, Scenery.choose("Fushimi Inari", 60));
+        assertEquals(Scenery.LAKE, Scenery.choose("ferry", 566));
     }
 
     @Test

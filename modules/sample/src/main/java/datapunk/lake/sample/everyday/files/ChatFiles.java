@@ -4,6 +4,7 @@ import datapunk.lake.sample.everyday.files.Conversation.Service;
 import datapunk.lake.sample.everyday.files.Thing.Chat;
 import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.picture.Landscape;
+import datapunk.lake.sample.picture.Scenery;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -58,7 +59,7 @@ final class ChatFiles {
                 var place = chat.place();
                 pictures.put(
                         folder(chat.conversation()) + pictureName(chat),
-                        Landscape.png(chat.second(), place.lat(), place.lon(), place.altitude()));
+                        Landscape.png(chat.second(), place.lon(), Scenery.choose(place.name(), place.altitude()), 0));
             }
         }
     }

@@ -2,7 +2,6 @@ package datapunk.lake.sample.everyday.files;
 
 import datapunk.lake.sample.everyday.files.Thing.Photo;
 import datapunk.lake.sample.life.Address;
-import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -104,7 +103,7 @@ public final class DemoFiles {
                 Photo photo = album.getValue().get(i * step);
                 String name = folder + JsonFiles.title(photo);
                 files.put(name + ".supplemental-metadata.json", JsonFiles.photo(photo, i % 3 == 0));
-                pictures.put(name, Landscape.png(photo.second(), photo.lat(), photo.lon(), photo.altitude()));
+                pictures.put(name, photo.draw());
             }
         }
     }

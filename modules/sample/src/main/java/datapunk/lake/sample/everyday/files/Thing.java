@@ -2,6 +2,8 @@ package datapunk.lake.sample.everyday.files;
 
 import datapunk.lake.sample.life.Address;
 import datapunk.lake.sample.life.Episode.Trip;
+import datapunk.lake.sample.picture.Landscape;
+import datapunk.lake.sample.picture.Scenery;
 import java.time.LocalDate;
 import java.util.List;
 
@@ -16,8 +18,19 @@ public sealed interface Thing {
      * @param people who can be seen on it
      * @param description what the person wrote under it, or empty
      */
-    record Photo(long second, double lat, double lon, double altitude, List<String> people, String description)
-            implements Thing {}
+    record Photo(
+            long second,
+            double lat,
+            double lon,
+            double altitude,
+            List<String> people,
+            String description,
+            Scenery scenery)
+            implements Thing {
+        byte[] draw() {
+            return Landscape.png(second, lon, scenery, people.size());
+        }
+    }
 
     /**
      * A mail.

@@ -10,7 +10,6 @@ import datapunk.lake.sample.everyday.files.Thing.Search;
 import datapunk.lake.sample.everyday.files.Thing.Steps;
 import datapunk.lake.sample.everyday.files.Thing.WholeDays;
 import datapunk.lake.sample.everyday.files.Thing.Workout;
-import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +38,7 @@ public final class ThingFiles {
     /** Draws a picture for each photo. Like many in a real Takeout, it has its time and position only in its sidecar. */
     public static void writePictures(List<Thing> things, Pictures pictures) throws IOException {
         List<Photo> photos = only(Photo.class, things);
-        List<byte[]> drawn = photos.parallelStream()
-                .map(photo -> Landscape.png(photo.second(), photo.lat(), photo.lon(), photo.altitude()))
-                .toList();
+        List<byte[]> drawn = photos.parallelStream().map(Photo::draw).toList();
         for (int i = 0; i < photos.size(); i++) {
             pictures.put(JsonFiles.pictureName(photos.get(i)), drawn.get(i));
         }

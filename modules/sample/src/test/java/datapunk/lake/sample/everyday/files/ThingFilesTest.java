@@ -10,6 +10,7 @@ import datapunk.lake.sample.everyday.files.Thing.Photo;
 import datapunk.lake.sample.everyday.files.Thing.Played;
 import datapunk.lake.sample.everyday.files.Thing.Steps;
 import datapunk.lake.sample.everyday.files.Thing.WholeDays;
+import datapunk.lake.sample.picture.Scenery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -38,7 +39,7 @@ class ThingFilesTest {
 
     @Test
     void aPhotoHasAFileBesideItInTheFolderOfItsYear() throws IOException {
-        Map<String, String> files = files(new Photo(NOON, 52.123456789, 5, 3.4, List.of("Mum"), "Soup"));
+        Map<String, String> files = files(new Photo(NOON, 52.123456789, 5, 3.4, List.of("Mum"), "Soup", Scenery.ROOM));
         String text =
                 files.get("Takeout/Google Photos/Photos from 2025/IMG_20250330_100000.png.supplemental-metadata.json");
         assertTrue(text.contains("\"photoTakenTime\":{\"timestamp\":\"1743328800\""), text);
