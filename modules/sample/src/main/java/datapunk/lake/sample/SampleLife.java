@@ -1,6 +1,7 @@
 package datapunk.lake.sample;
 
 import datapunk.lake.sample.life.Address;
+import datapunk.lake.sample.life.Detours;
 import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.LifeGenerator;
@@ -15,6 +16,7 @@ import java.time.Year;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The life of the made-up person and what their phones recorded of it: all that happened, and about 230 positions a
@@ -75,17 +77,24 @@ public final class SampleLife {
 
     /** Tells a period of the life. A trip may last beyond its end, but no position does. */
     public static void tell(SamplePeriod period, Listener listener) throws IOException {
-        new SampleLife(period, listener).tell();
+        new SampleLife(period, listener).tell(List::of);
     }
 
-    private void tell() throws IOException {
+    /** The same with the {@link Detours} of the demo. */
+    public static void tellDemo(SamplePeriod period, Listener listener) throws IOException {
+        new SampleLife(period, listener).tell(Detours::refine);
+    }
+
+    private void tell(Function<Episode, List<Episode>> refinement) throws IOException {
         long start = period.firstSecond();
         long end = period.endSecond();
         LifeGenerator life = new LifeGenerator(LocalDate.ofYearDay(LifeGenerator.FIRST_YEAR, 1), SEED);
         Episode episode = life.next();
         while (episode.start() < end) {
-            if (episode.end() > start) {
-                tell(episode instanceof Stay stay ? between(stay, start, end) : episode);
+            for (Episode part : refinement.apply(episode)) {
+                if (part.end() > start && part.start() < end) {
+                    tell(part instanceof Stay stay ? between(stay, start, end) : part);
+                }
             }
             episode = life.next();
         }

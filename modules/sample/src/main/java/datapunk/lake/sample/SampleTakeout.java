@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Year;
@@ -32,7 +33,17 @@ import java.util.zip.ZipOutputStream;
 public final class SampleTakeout {
     private static final String HISTORY = "Takeout/Location History (Timeline)/";
 
+    /** The demo's calendar and bookings come from this much of the life after its end. */
+    private static final Duration PLANNED_AHEAD = Duration.ofDays(300);
+
+    private enum Edition {
+        PLAIN,
+        WITH_PICTURES,
+        DEMO
+    }
+
     private final ZipOutputStream zip;
+    private final Edition edition;
     private final LocalDate firstDay;
     private final SamplePeriod period;
     private final List<Trip> hikes = new ArrayList<>();
@@ -40,7 +51,8 @@ public final class SampleTakeout {
     private SemanticMonth month = new SemanticMonth();
     private YearMonth monthOf;
 
-    private SampleTakeout(ZipOutputStream zip, SamplePeriod period, LocalDate firstDay) {
+    private SampleTakeout(ZipOutputStream zip, Edition edition, SamplePeriod period, LocalDate firstDay) {
+        this.edition = edition;
         this.zip = zip;
         this.firstDay = firstDay;
         this.period = period;
@@ -50,22 +62,22 @@ public final class SampleTakeout {
 
     /** Writes the fixed eleven years into a zip; an existing file is overwritten. A photo is only its sidecar. */
     public static void write(Path file) throws IOException {
-        write(file, SamplePeriod.FIXED, false);
+        write(file, SamplePeriod.FIXED, Edition.PLAIN);
     }
 
     /** The same for the years from the first to the last. */
     public static void write(Path file, Year first, Year last) throws IOException {
-        write(file, SamplePeriod.ofYears(first, last), false);
+        write(file, SamplePeriod.ofYears(first, last), Edition.PLAIN);
     }
 
     /** Writes a period with everything that the demo shows, such as PDFs and a picture for each photo. */
     public static void writeDemo(Path file, SamplePeriod period) throws IOException {
-        write(file, period, true);
+        write(file, period, Edition.DEMO);
     }
 
-    private static void write(Path file, SamplePeriod period, boolean withPictures) throws IOException {
+    private static void write(Path file, SamplePeriod period, Edition edition) throws IOException {
         try (var zip = openZip(file)) {
-            new SampleTakeout(zip, period, period.firstDay()).write(withPictures, Optional.empty());
+            new SampleTakeout(zip, edition, period, period.firstDay()).write(Optional.empty());
         }
     }
 
@@ -79,7 +91,8 @@ public final class SampleTakeout {
     public static void writeSince(Path file, LocalDate firstDay, SamplingIntervals intervals) throws IOException {
         var years = SamplePeriod.ofYears(Year.from(firstDay), Year.of(LifeGenerator.LAST_YEAR));
         try (var zip = openZip(file)) {
-            new SampleTakeout(zip, years, firstDay).write(true, Optional.of(new Tracker(intervals, 1)));
+            new SampleTakeout(zip, Edition.WITH_PICTURES, years, firstDay)
+                    .write(Optional.of(new Tracker(intervals, 1)));
         }
     }
 
@@ -92,13 +105,13 @@ public final class SampleTakeout {
         return fixes;
     }
 
-    private void write(boolean withPictures, Optional<Tracker> tracker) throws IOException {
+    private void write(Optional<Tracker> tracker) throws IOException {
         put(
                 "Takeout/archive_browser.html",
                 OtherFiles.archiveBrowser(Year.from(firstDay), Year.from(period.lastDay())));
         begin(HISTORY + "Records.json");
         RecordsJsonWriter records = new RecordsJsonWriter(zip);
-        tell((episode, fixes, _) -> {
+        tell(period, (episode, fixes, _) -> {
             for (SampleLife.Recorded recorded : tracker.isPresent() ? track(tracker.get(), episode) : fixes) {
                 records.add(recorded.fix(), recorded.device());
             }
@@ -106,7 +119,11 @@ public final class SampleTakeout {
         records.end();
         zip.closeEntry();
         put(HISTORY + "Settings.json", OtherFiles.settings());
-        tell(this::addToMonth);
+        tell(
+                edition == Edition.DEMO
+                        ? new SamplePeriod(firstDay, period.end().plus(PLANNED_AHEAD))
+                        : period,
+                this::addToMonth);
         endMonth();
         for (Trip hike : hikes) {
             String name = "%s %s to %s.gpx"
@@ -118,14 +135,19 @@ public final class SampleTakeout {
         }
         put("Takeout/Google Account/SubscriberInfo.html", OtherFiles.subscriber());
         put("Takeout/Discover/Follows.txt", "Hiking\nRailways\nMaps\n");
-        everyday.write(
-                this::put,
-                withPictures ? Optional.of(this::putBytes) : Optional.empty(),
-                tracker.isEmpty() ? Optional.of(PdfWriter::write) : Optional.empty());
+        switch (edition) {
+            case PLAIN -> everyday.write(this::put);
+            case WITH_PICTURES -> everyday.write(this::put, this::putBytes);
+            case DEMO -> everyday.writeDemo(this::put, this::putBytes, PdfWriter::write);
+        }
     }
 
-    private void tell(SampleLife.Listener listener) throws IOException {
-        SampleLife.tell(period, (episode, fixes, isRecorded) -> {
+    private void tell(SamplePeriod told, SampleLife.Listener listener) throws IOException {
+        if (edition == Edition.DEMO) {
+            SampleLife.tellDemo(told, listener);
+            return;
+        }
+        SampleLife.tell(told, (episode, fixes, isRecorded) -> {
             if (!SampleLife.dateOf(episode.end()).isBefore(firstDay)) {
                 listener.accept(episode, fixes, isRecorded);
             }
@@ -134,13 +156,16 @@ public final class SampleTakeout {
 
     private void addToMonth(Episode episode, List<SampleLife.Recorded> fixes, boolean isRecorded) throws IOException {
         everyday.add(episode);
+        if (episode.end() > period.endSecond()) {
+            return;
+        }
         YearMonth of = YearMonth.from(SampleLife.dateOf(episode.start()));
         if (!of.equals(monthOf)) {
             endMonth();
             month = new SemanticMonth();
             monthOf = of;
         }
-        if (!isRecorded || episode.end() > period.endSecond()) {
+        if (!isRecorded) {
             return;
         }
         long phone = Phone.at(episode.start() * 1000).tag();

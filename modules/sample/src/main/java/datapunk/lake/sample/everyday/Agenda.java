@@ -4,21 +4,28 @@ import datapunk.lake.sample.everyday.Phrases.Occasion;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Appointment;
 import datapunk.lake.sample.everyday.files.Thing.WholeDays;
+import datapunk.lake.sample.life.Detours;
 import datapunk.lake.sample.life.Episode.Stay;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Appointments that were kept, birthdays, and twice a year the intention to climb every week. */
+/** Appointments that were kept or lie ahead, birthdays, and twice a year the intention to climb every week. */
 final class Agenda implements Habit {
     private static final double WRITTEN_DOWN = 0.3;
     private static final int WEEKS_OF_CLIMBING = 12;
+    private static final int DAYS_AHEAD = 42;
+    private static final int CHECK_UP_DAYS_AHEAD = 190;
 
     private final Phrases phrases;
+    private final SamplePeriod period;
 
-    Agenda(Phrases phrases) {
+    Agenda(Phrases phrases, SamplePeriod period) {
+        this.period = period;
         this.phrases = phrases;
     }
 
@@ -39,7 +46,12 @@ final class Agenda implements Habit {
     public void follow(Day day, SeededRandom random, Consumer<Thing> things) {
         for (Stay stay : day.stays()) {
             String place = stay.address().name();
-            if (random.chance(WRITTEN_DOWN)) {
+            boolean isCheckUp = stay.address().equals(Detours.DENTIST);
+            long daysAhead = ChronoUnit.DAYS.between(period.lastDay(), day.date());
+            if (daysAhead > (isCheckUp ? CHECK_UP_DAYS_AHEAD : DAYS_AHEAD)) {
+                continue;
+            }
+            if (random.chance(WRITTEN_DOWN) || isCheckUp || stay.start() >= period.endSecond()) {
                 phrases.any("event " + place, new Occasion(day.date(), random))
                         .ifPresent(parts -> things.accept(appointment(stay, parts, "")));
             }

@@ -3,7 +3,6 @@ package datapunk.lake.sample.everyday;
 import datapunk.lake.sample.everyday.files.BodyFiles;
 import datapunk.lake.sample.everyday.files.BodyPoint;
 import datapunk.lake.sample.everyday.files.DemoFiles;
-import datapunk.lake.sample.everyday.files.Paper;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
@@ -13,12 +12,9 @@ import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The everyday life of the made-up person. It follows where they really are, episode by episode, and writes what comes of
@@ -29,7 +25,10 @@ public final class Everyday {
 
     private final Phrases phrases = new Phrases();
     private final Correspondence mails = new Correspondence(phrases);
-    private final TravelPlans plans = new TravelPlans(phrases, mails);
+    private final TravelPurchases purchases = new TravelPurchases();
+    private final TravelPlans plans;
+    private final Agenda agenda;
+    private final Habit wallet = new Wallet(phrases);
     private final List<Habit> habits;
     private final Habit bedtime;
     private final Habit steps;
@@ -46,7 +45,8 @@ public final class Everyday {
     /** The everyday life of a period. */
     public Everyday(SamplePeriod period) {
         this.period = period;
-        Agenda agenda = new Agenda(phrases);
+        agenda = new Agenda(phrases, period);
+        plans = new TravelPlans(phrases, mails, period, purchases);
         habits = List.of(
                 new Photographer(phrases),
                 mails,
@@ -62,7 +62,7 @@ public final class Everyday {
         agenda.addBirthdays(period.firstDay(), things::add);
     }
 
-    /** Adds what happened next. */
+    /** Adds what happened next. What happens after the period leaves only appointments and bookings. */
     public void add(Episode episode) {
         days.add(episode);
         if (!(episode instanceof Stay stay) || !isAtHome(stay)) {
@@ -85,6 +85,10 @@ public final class Everyday {
     private void live(Day day) {
         int before = things.size();
         long number = day.date().toEpochDay() * (habits.size() + 2);
+        if (day.date().isAfter(period.lastDay())) {
+            agenda.follow(day, random(number), things::add);
+            return;
+        }
         for (Habit habit : habits) {
             habit.follow(day, random(number++), things::add);
         }
@@ -97,6 +101,7 @@ public final class Everyday {
         wearable.follow(day, random(-number - 1));
         chatter.follow(day, random(-number - 2), things::add);
         otherServices.follow(day, random(-number - 3), demoThings::add);
+        wallet.follow(day, random(-number - 4), demoThings::add);
     }
 
     private static SeededRandom random(long number) {
@@ -106,8 +111,26 @@ public final class Everyday {
     /** Ends the life and returns what happened, in order of time. */
     List<Thing> end() {
         days.end();
-        return things.stream()
-                .filter(thing -> period.contains(thing.second()))
+        return selectKnown(things);
+    }
+
+    /** The same with what only the demo has. */
+    List<Thing> endDemo() {
+        List<Thing> all = new ArrayList<>(end());
+        var household = new Household(phrases);
+        all.addAll(household.listOrders(all));
+        all.addAll(household.listDocuments(period));
+        all.addAll(purchases.list(period));
+        all.addAll(demoThings);
+        return selectKnown(all);
+    }
+
+    /** Returns what happened in the period, and what stands in the calendar after it, in order of time. */
+    private List<Thing> selectKnown(List<Thing> all) {
+        return all.stream()
+                .filter(thing -> period.contains(thing.second())
+                        || (thing.second() >= period.endSecond()
+                                && (thing instanceof Thing.Appointment || thing instanceof Thing.WholeDays)))
                 .sorted(Comparator.comparingLong(Thing::second))
                 .toList();
     }
@@ -121,35 +144,31 @@ public final class Everyday {
 
     /** Ends the life and writes its files. */
     public void write(ThingFiles.Files files) throws IOException {
-        write(files, Optional.empty(), Optional.empty());
+        write(end(), Map.of(), files);
     }
 
-    /** The same, perhaps with the pictures of its photos. Tickets, invoices and {@link DemoFiles} need both those and a printer. */
-    public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures, Optional<Paper.Printer> printer)
-            throws IOException {
+    /** The same with the pictures of its photos. */
+    public void write(ThingFiles.Files files, ThingFiles.Pictures pictures) throws IOException {
         List<Thing> all = end();
-        Map<Long, ThingFiles.Attachment> attachments = new HashMap<>();
-        if (pictures.isPresent() && printer.isPresent()) {
-            for (Paper paper : plans.listPapers(period.firstSecond(), period.endSecond())) {
-                byte[] pdf = paper.print(printer.get());
-                if (paper.isAttached()) {
-                    attachments.put(
-                            paper.second(),
-                            new ThingFiles.Attachment(
-                                    paper.name(), Base64.getMimeEncoder().encodeToString(pdf)));
-                } else {
-                    pictures.get().put("Takeout/Drive/Travel/" + paper.name(), pdf);
-                }
-            }
-            demoThings.removeIf(thing -> !period.contains(thing.second()));
-            DemoFiles.writeServices(demoThings, files);
-            DemoFiles.writeAlbums(all, files, pictures.get());
-            DemoFiles.writeGeofences(files);
-        }
+        write(all, Map.of(), files);
+        ThingFiles.writePictures(all, pictures);
+    }
+
+    private void write(List<Thing> all, Map<Long, ThingFiles.Attachment> attachments, ThingFiles.Files files)
+            throws IOException {
         ThingFiles.write(all, attachments, files);
         BodyFiles.write(bodyPoints(), files);
-        if (pictures.isPresent()) {
-            ThingFiles.writePictures(all, pictures.get());
-        }
+    }
+
+    /** The same with payments, orders, PDFs and the other {@link DemoFiles}. */
+    public void writeDemo(ThingFiles.Files files, ThingFiles.Pictures pictures, DemoFiles.Printer printer)
+            throws IOException {
+        List<Thing> all = endDemo();
+        Map<Long, ThingFiles.Attachment> attachments = DemoFiles.writePapers(all, pictures, printer);
+        DemoFiles.writeServices(all, files);
+        DemoFiles.writeAlbums(all, files, pictures);
+        DemoFiles.writeGeofences(files);
+        write(all, attachments, files);
+        ThingFiles.writePictures(all, pictures);
     }
 }

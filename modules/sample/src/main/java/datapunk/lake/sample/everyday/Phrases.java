@@ -23,8 +23,15 @@ import java.util.function.Predicate;
  * the occasion or from the section of that name. A text may begin with the days on which it fits, see {@link Fitting}.
  */
 final class Phrases {
-    private static final List<String> FILES =
-            List.of("photos.txt", "mail.txt", "notes.txt", "screen.txt", "agenda.txt", "chats.txt");
+    private static final List<String> FILES = List.of(
+            "photos.txt",
+            "mail.txt",
+            "notes.txt",
+            "screen.txt",
+            "agenda.txt",
+            "chats.txt",
+            "payments.txt",
+            "documents.txt");
     private static final String BAR = " | ";
     private static final int TRIES = 6;
     private static final int FORGOTTEN_AFTER_YEARS = 2;

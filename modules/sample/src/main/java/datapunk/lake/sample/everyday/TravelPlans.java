@@ -2,8 +2,7 @@ package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.Journey.Bed;
 import datapunk.lake.sample.everyday.Phrases.Occasion;
-import datapunk.lake.sample.everyday.files.Conversation;
-import datapunk.lake.sample.everyday.files.Paper;
+import datapunk.lake.sample.everyday.files.BookingMarkup.Leg;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Appointment;
 import datapunk.lake.sample.everyday.files.Thing.Mail;
@@ -12,33 +11,40 @@ import datapunk.lake.sample.everyday.files.Thing.WholeDays;
 import datapunk.lake.sample.life.Address;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.LifeGenerator;
+import datapunk.lake.sample.life.SamplePeriod;
 import datapunk.lake.sample.life.SeededRandom;
 import datapunk.lake.sample.life.TravelMode;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** What comes before a journey: questions, tickets, a bed, a packed bag, and letters of who waits at the other end. */
 final class TravelPlans {
     static final String TRAVEL = "Archived,Important,Opened,Category Updates,Travel";
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
+    static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
     private static final int FLIGHT_NUMBERS = 900;
     private static final int WEEKEND = 3;
-    private static final int PAPERS = 6;
+    private static final int NEXT_BOOKED_DAYS_AGO = 4;
 
     private final Phrases phrases;
     private final Correspondence mails;
-    private final List<Paper> papers = new ArrayList<>();
+    private final SamplePeriod period;
+    private final TravelPurchases purchases;
+    /** Whether a journey after the end has been booked. */
+    private boolean hasNext;
 
-    TravelPlans(Phrases phrases, Correspondence mails) {
+    TravelPlans(Phrases phrases, Correspondence mails, SamplePeriod period, TravelPurchases purchases) {
+        this.period = period;
+        this.purchases = purchases;
         this.phrases = phrases;
         this.mails = mails;
     }
@@ -49,12 +55,21 @@ final class TravelPlans {
         LocalDate leaving = first.arrival();
         Address home = LifeGenerator.home(leaving);
         boolean isWeekend = first.nights() < WEEKEND;
-        int daysBefore = isWeekend ? random.between(16, 40) : random.between(40, 95);
+        OptionalInt ahead = findDaysBefore(leaving, isWeekend ? random.between(16, 40) : random.between(40, 95));
+        if (ahead.isEmpty()) {
+            return;
+        }
+        int daysBefore = ahead.getAsInt();
         long booked = Clocks.second(home, leaving.minusDays(daysBefore), random.between(19.0, 22));
 
         Mail tickets = tickets(journey, booked, new Occasion(leaving, random));
         things.accept(tickets);
-        papers.add(issueTicket(tickets));
+        purchases.addTicket(
+                tickets,
+                journey.rides().stream().map(TravelPlans::toLeg).toList(),
+                journey.rides().stream()
+                        .mapToDouble(ride -> ride.route().length())
+                        .sum());
         for (Trip ride : journey.rides()) {
             things.accept(appointment(ride));
         }
@@ -66,51 +81,30 @@ final class TravelPlans {
         phrases.any("pack " + first.address().name(), new Occasion(leaving, random))
                 .ifPresent(parts -> things.accept(
                         Notebook.note(Clocks.second(home, leaving.minusDays(1), random.between(18.5, 22)), parts)));
-        if (first.address().name().startsWith("Maja")) {
+        if (isMajas(first)) {
             letters(journey, home, random, things);
         }
     }
 
-    /** The latest tickets and the latest invoices of a period. */
-    List<Paper> listPapers(long first, long end) {
-        return Stream.of(true, false)
-                .flatMap(attached -> papers.reversed().stream()
-                        .filter(paper ->
-                                paper.isAttached() == attached && paper.second() >= first && paper.second() < end)
-                        .limit(PAPERS))
-                .toList();
+    /** Returns how many days ahead a journey was booked, if it was by the end. The next one always is. */
+    private OptionalInt findDaysBefore(LocalDate leaving, int usual) {
+        int untilLeaving = (int) ChronoUnit.DAYS.between(period.lastDay(), leaving);
+        boolean isNext = untilLeaving > 0 && !hasNext;
+        hasNext |= isNext;
+        if (usual > untilLeaving + 1) {
+            return OptionalInt.of(usual);
+        }
+        return isNext ? OptionalInt.of(untilLeaving + NEXT_BOOKED_DAYS_AGO) : OptionalInt.empty();
     }
 
-    private static Paper issueTicket(Mail mail) {
-        String code = Long.toString(mail.second(), Character.MAX_RADIX).toUpperCase(Locale.ROOT);
-        String text = String.join(
-                "\n",
-                mail.from(),
-                "",
-                "Ticket",
-                "Booking reference\t" + code,
-                "Passenger\t" + Conversation.OWNER,
-                "Seat\t" + (1 + mail.second() % 30) + "A",
-                "",
-                mail.text().replace(": ", "\n").replace(". ", ".\n"));
-        return new Paper(mail.second(), "Ticket " + code + ".pdf", text, true);
-    }
-
-    private static Paper issueInvoice(Bed bed, long booked) {
-        String number = bed.departure().getYear() + "-" + (1000 + booked % 9000);
-        long rate = 60 + booked % 50;
-        String text = String.join(
-                "\n",
-                bed.address().name(),
-                "",
-                "Invoice\t" + number,
-                "Guest\t" + Conversation.OWNER,
-                "Arrival\t" + DAY.format(bed.arrival()),
-                "Departure\t" + DAY.format(bed.departure()),
-                "",
-                "Nights with breakfast\t" + bed.nights() + " × EUR " + rate,
-                "Total, paid by card\tEUR " + bed.nights() * rate);
-        return new Paper(Clocks.second(bed.address(), bed.departure(), 10), "Invoice " + number + ".pdf", text, false);
+    private static Leg toLeg(Trip ride) {
+        return new Leg(
+                ride.mode() == TravelMode.FLYING,
+                number(ride).replace("Train ", ""),
+                ride.from(),
+                Clocks.at(ride.from(), departure(ride)),
+                ride.to(),
+                Clocks.at(ride.to(), arrival(ride)));
     }
 
     /** One mail with all flights or long train rides. */
@@ -169,15 +163,23 @@ final class TravelPlans {
                 "");
     }
 
+    private static boolean isMajas(Bed bed) {
+        return bed.address().name().startsWith("Maja");
+    }
+
     private void bed(Bed bed, long booked, SeededRandom random, Consumer<Thing> things) {
         Occasion occasion =
                 new Occasion(bed.arrival(), random, Map.of("bed", bed.address().name()));
-        phrases.seldom("hotel " + bed.address().name(), occasion).ifPresent(said -> {
+        String section = "hotel " + bed.address().name();
+        (isMajas(bed) ? phrases.seldom(section, occasion) : phrases.any(section, occasion)).ifPresent(said -> {
             List<String> parts = new ArrayList<>(said);
             parts.add("%s, %s to %s"
                     .formatted(bed.address().name(), DAY.format(bed.arrival()), DAY.format(bed.departure())));
-            things.accept(mails.received(booked, parts, TRAVEL));
-            papers.add(issueInvoice(bed, booked));
+            Mail confirmation = mails.received(booked, parts, TRAVEL);
+            things.accept(confirmation);
+            if (!isMajas(bed)) {
+                purchases.addBed(confirmation, bed);
+            }
         });
         phrases.any("away", occasion)
                 .ifPresent(parts -> things.accept(

@@ -2,10 +2,14 @@ package datapunk.lake.sample.everyday.files;
 
 import datapunk.lake.sample.everyday.files.Thing.Photo;
 import datapunk.lake.sample.life.Address;
+import datapunk.lake.sample.life.LifeGenerator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,8 +27,35 @@ public final class DemoFiles {
 
     private DemoFiles() {}
 
-    /** Writes the exports of Spotify, Netflix and X. */
+    /** Makes PDFs. */
+    @FunctionalInterface
+    public interface Printer {
+        /** Returns a PDF of one page. */
+        byte[] print(LocalDate created, String text);
+    }
+
+    /** Writes the PDFs that are in Drive, and returns the others by the second of their mail. */
+    public static Map<Long, ThingFiles.Attachment> writePapers(
+            List<Thing> things, ThingFiles.Pictures binaries, Printer printer) throws IOException {
+        Map<Long, ThingFiles.Attachment> attachments = new HashMap<>();
+        for (Thing.Paper paper : ThingFiles.only(Thing.Paper.class, things)) {
+            byte[] pdf = printer.print(
+                    LocalDate.ofInstant(Instant.ofEpochSecond(paper.second()), LifeGenerator.ZONE), paper.text());
+            if (paper.isAttached()) {
+                attachments.put(
+                        paper.second(),
+                        new ThingFiles.Attachment(
+                                paper.name(), Base64.getMimeEncoder().encodeToString(pdf)));
+            } else {
+                binaries.put("Takeout/Drive/" + paper.name(), pdf);
+            }
+        }
+        return attachments;
+    }
+
+    /** Writes the exports of the bank, Spotify, Netflix and X. */
     public static void writeServices(List<Thing> things, ThingFiles.Files files) throws IOException {
+        files.put("Bank/statement.xml", BankStatement.format(ThingFiles.only(Thing.Payment.class, things)));
         files.put("Spotify/Streaming_History_Audio_0.json", formatSongs(ThingFiles.only(Thing.Song.class, things)));
         files.put("Netflix/ViewingActivity.csv", formatFilms(ThingFiles.only(Thing.Film.class, things)));
         files.put(

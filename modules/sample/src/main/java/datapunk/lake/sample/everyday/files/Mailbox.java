@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The mbox file of a Takeout, with the newest mail first. */
 final class Mailbox {
@@ -28,13 +29,21 @@ final class Mailbox {
     private Mailbox() {}
 
     /** All mails as one text. */
-    static String text(List<Mail> mails, Map<Long, ThingFiles.Attachment> attachments) {
+    static String text(List<Mail> mails, Map<Long, ThingFiles.Attachment> attachments, List<Thing.Markup> markups) {
+        Map<Long, String> scripts =
+                markups.stream().collect(Collectors.toMap(Thing.Markup::second, Thing.Markup::json));
         StringBuilder text = new StringBuilder();
-        mails.reversed().forEach(mail -> add(mail, Optional.ofNullable(attachments.get(mail.second())), text));
+        mails.reversed()
+                .forEach(mail -> add(
+                        mail,
+                        Optional.ofNullable(attachments.get(mail.second())),
+                        Optional.ofNullable(scripts.get(mail.second())),
+                        text));
         return text.toString();
     }
 
-    private static void add(Mail mail, Optional<ThingFiles.Attachment> attachment, StringBuilder text) {
+    private static void add(
+            Mail mail, Optional<ThingFiles.Attachment> attachment, Optional<String> markup, StringBuilder text) {
         Instant time = Instant.ofEpochSecond(mail.second());
         line(text, "From " + number(mail.second()) + "@xxx " + SEPARATOR.format(time));
         line(text, "X-GM-THRID: " + number(mail.conversation()));
@@ -49,12 +58,20 @@ final class Mailbox {
         line(text, "To: " + mail.to());
         line(text, "MIME-Version: 1.0");
         attachment.ifPresent(_ -> line(text, "Content-Type: multipart/mixed; boundary=part\r\n\r\n--part"));
+        markup.ifPresent(_ -> line(text, "Content-Type: multipart/alternative; boundary=form\r\n\r\n--form"));
         line(text, "Content-Type: text/plain; charset=\"UTF-8\"");
         line(text, "Content-Transfer-Encoding: 8bit");
         line(text, "");
         for (String line : mail.text().split("\n", -1)) {
             line(text, line.startsWith("From ") ? ">" + line : line);
         }
+        markup.ifPresent(json -> {
+            line(text, "--form\r\nContent-Type: text/html; charset=\"UTF-8\"\r\nContent-Transfer-Encoding: base64\r\n");
+            String html =
+                    "<html><head><script type=\"application/ld+json\">%s</script></head><body><p>%s</p></body></html>"
+                            .formatted(json, ThingFiles.escapeXml(mail.text()).replace("\n", "</p><p>"));
+            line(text, Base64.getMimeEncoder().encodeToString(html.getBytes(StandardCharsets.UTF_8)) + "\r\n--form--");
+        });
         attachment.ifPresent(pdf -> {
             line(text, "--part\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64");
             line(text, "Content-Disposition: attachment; filename=\"" + pdf.name() + "\"\r\n");

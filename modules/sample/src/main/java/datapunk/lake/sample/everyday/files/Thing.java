@@ -4,8 +4,10 @@ import datapunk.lake.sample.life.Address;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.picture.Landscape;
 import datapunk.lake.sample.picture.Scenery;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 
 /** Something that leaves a record beside positions. Times are in seconds since 1970, UTC. */
 public sealed interface Thing {
@@ -40,7 +42,12 @@ public sealed interface Thing {
      * @param conversation time of the first mail of the conversation
      */
     record Mail(long second, String from, String to, String subject, String text, String labels, long conversation)
-            implements Thing {}
+            implements Thing {
+        /** Returns the sender's name. */
+        public String findSenderName() {
+            return AddressBook.name(from);
+        }
+    }
 
     /**
      * A message or a call.
@@ -66,6 +73,34 @@ public sealed interface Thing {
 
         boolean isOwn() {
             return sender.equals(Conversation.OWNER);
+        }
+    }
+
+    /** The schema.org JSON-LD of the mail of the same second, which describes a booking or an order. */
+    record Markup(long second, String json) implements Thing {}
+
+    /**
+     * An entry of the bank account.
+     *
+     * @param euros what was spent, or negative for money that came in
+     * @param original the price in another currency, if it had one
+     */
+    record Payment(
+            long second, Method method, String counterparty, String purpose, BigDecimal euros, Optional<Price> original)
+            implements Thing {
+        /** How it was paid. */
+        public enum Method {
+            CARD,
+            DIRECT_DEBIT,
+            TRANSFER
+        }
+
+        /** An amount with its ISO 4217 code. */
+        public record Price(BigDecimal amount, String currency) {}
+
+        /** Returns a payment by card in euros. */
+        public static Payment byCard(long second, String counterparty, String purpose, BigDecimal euros) {
+            return new Payment(second, Method.CARD, counterparty, purpose, euros, Optional.empty());
         }
     }
 
@@ -118,6 +153,14 @@ public sealed interface Thing {
             return trip.start();
         }
     }
+
+    /**
+     * A PDF, such as a ticket or a contract.
+     *
+     * @param name of the file; with its folder in Drive, unless it is attached
+     * @param isAttached whether it is attached to the mail of the same second
+     */
+    record Paper(long second, String name, String text, boolean isAttached) implements Thing {}
 
     /** Steps in a quarter of an hour. @param metres the way on foot @param minutes in which the person moved */
     record Steps(long second, int count, int metres, int minutes) implements Thing {}

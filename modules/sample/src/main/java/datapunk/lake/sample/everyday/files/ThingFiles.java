@@ -59,7 +59,7 @@ public final class ThingFiles {
         StepFiles.write(only(Steps.class, things), files);
         files.put(
                 "Takeout/Mail/All mail Including Spam and Trash.mbox",
-                Mailbox.text(only(Mail.class, things), attachments));
+                Mailbox.text(only(Mail.class, things), attachments, only(Thing.Markup.class, things)));
         var contacts = AddressBook.of(only(Mail.class, things));
         if (!contacts.people().isEmpty()) {
             files.put("Takeout/Contacts/My Contacts/My Contacts.vcf", contacts.vcards());
@@ -73,6 +73,10 @@ public final class ThingFiles {
         files.put("Takeout/My Activity/Search/MyActivity.json", JsonFiles.searches(only(Search.class, things)));
         files.put("Takeout/Chrome/History.json", JsonFiles.visits(only(PageVisit.class, things)));
         ChatFiles.write(only(Thing.Chat.class, things), files);
+    }
+
+    static String escapeXml(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 
     static <T extends Thing> List<T> only(Class<T> kind, List<Thing> things) {
