@@ -1686,6 +1686,7 @@ paths:
       x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: List a few questions that your data can answer.
+      description: While the account has the sample data, these are six questions about it, if the caller may read their kinds.
       parameters:
         - {name: language, in: query, description: The language of the questions., schema: {type: string, enum: [en, de], default: en}}
         - {name: zone, in: query, description: The time zone of today., schema: {type: string, default: UTC}}

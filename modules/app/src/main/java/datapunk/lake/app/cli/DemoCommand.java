@@ -11,6 +11,7 @@ import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.SampleFile;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.sample.life.SamplePeriod;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -94,8 +95,16 @@ final class DemoCommand implements Callable<Integer> {
             code = LedgerPrinter.anyUnreadable(ledger) ? 1 : 0;
             if (options.json) {
                 System.out.println(LedgerPrinter.json(ledger).encode());
+            } else if (!exit) {
+                suggestQuestions(client, out);
             }
         }
+    }
+
+    private static void suggestQuestions(LakeClient client, Terminal out) {
+        out.say("");
+        out.say("Questions to try, in the search box or with " + CommandName.typed() + " search \"QUESTION\":");
+        client.suggestQuestions().forEach(question -> out.say("  " + question));
     }
 
     /** The import of the sample, if it is in the lake already. */

@@ -214,6 +214,13 @@ public final class LakeClient implements AutoCloseable {
         return send("GET", "/api/health", null);
     }
 
+    /** Returns questions that the account's data can answer. */
+    public List<String> suggestQuestions() {
+        return send("GET", "/api/answers/suggestions", null).getJsonArray("questions").stream()
+                .map(String::valueOf)
+                .toList();
+    }
+
     /** How much is in the lake. */
     public JsonObject summary() {
         return send("GET", "/api/summary", null);

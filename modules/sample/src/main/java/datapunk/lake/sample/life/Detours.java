@@ -26,7 +26,7 @@ public final class Detours {
 
     private static final LocalTime CHECK_UP = LocalTime.of(14, 45);
     private static final LocalTime DINNER = LocalTime.of(19, 15);
-    private static final int LONGEST_SECONDS = 150 * 60;
+    private static final int SPARE_MINUTES = 45;
     private static final double WALKABLE_METRES = 1000;
     private static final double IN_TOWN_METRES = 10_000;
 
@@ -113,7 +113,7 @@ public final class Detours {
 
     /** Leaves a stay at a second for at least some minutes at a place, if the stay has room for that. */
     private static Optional<List<Episode>> cutOut(Stay stay, long leaving, Address place, int minutes) {
-        if (stay.start() >= leaving || stay.end() < leaving + LONGEST_SECONDS) {
+        if (stay.start() >= leaving || stay.end() < leaving + 60L * (minutes + SPARE_MINUTES)) {
             return Optional.empty();
         }
         TravelMode mode = stay.address().metresTo(place) < WALKABLE_METRES ? TravelMode.WALKING : TravelMode.CYCLING;

@@ -1,5 +1,6 @@
 package datapunk.lake.search.answer;
 
+import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.KindDays;
@@ -28,8 +29,13 @@ public final class QuestionSuggester {
         this.inGerman = inGerman;
     }
 
-    /** Returns the questions. Each is about the latest year with such data. */
+    /** Returns the questions. Each is about the latest year with such data, unless they are about the sample. */
     public List<String> suggest() throws IOException {
+        if (SampleQuestions.KINDS.stream().allMatch(data::allows)
+                && SampleQuestions.fit(
+                        data.read(new Question.Summary(data.asker().owner())))) {
+            return SampleQuestions.list(inGerman);
+        }
         if (data.allows(KindGroup.PLACES)) {
             addTimeline(data.readOverview());
         }
