@@ -100,7 +100,7 @@ final class TravelPlans {
     private static Leg toLeg(Trip ride) {
         return new Leg(
                 ride.mode() == TravelMode.FLYING,
-                number(ride).replace("Train ", ""),
+                number(ride),
                 ride.from(),
                 Clocks.at(ride.from(), departure(ride)),
                 ride.to(),
