@@ -35,7 +35,7 @@
   }
 </script>
 
-<li class="card note" class:bad={firing} data-testid="alert" data-state={alert.state}>
+<li class={['card note', { bad: firing }]} data-testid="alert" data-state={alert.state}>
   <Icon size={20} strokeWidth={1.75} aria-hidden="true" />
   <div>
     <h2>{title}</h2>

@@ -36,7 +36,7 @@
       <p class="dim small">{s.unused}</p>
     {/if}
   </div>
-  {@const busy = testing.includes(receiver.name)}
+  {const busy = $derived(testing.includes(receiver.name))}
   <button class="link" aria-busy={busy} aria-label="{s.test}: {s.names[receiver.name]}" onclick={() => test(receiver)}>{busy ? s.testing : s.test}</button>
 {/snippet}
 

@@ -13,7 +13,7 @@
 </script>
 
 {#if anchor && related}
-  {@const text = describeAnchor(related, anchor)}
+  {const text = $derived(describeAnchor(related, anchor))}
   <p data-testid="anchor">
     <span class="dim">{w.answers.anchor}</span>
     {#if anchor.count === 1}<a class="link" href={linkRecord(related, anchor)}><bdi>{text}</bdi></a>{:else}<bdi>{text}</bdi>{/if}

@@ -51,13 +51,13 @@
   }
 </script>
 
-<ol class:rows={firstPage.some((row) => 'start' in row)} bind:this={list} data-testid="answer-rows">
+<ol class={{ rows: firstPage.some((row) => 'start' in row) }} bind:this={list} data-testid="answer-rows">
   {#each rows as row, i (i)}
     <li>
       {#if 'start' in row}
         <RecordLink {answer} {row} />
       {:else}
-        {@const detail = [translateDetail(query, row), row.from_photos && describePhotoShare(row)].filter(Boolean).join(' · ')}
+        {const detail = $derived([translateDetail(query, row), row.from_photos && describePhotoShare(row)].filter(Boolean).join(' · '))}
         <a href={linkGroup(query, row)} style:--share="{(100 * row.value) / (largest.get(row.currency) || 1)}%">
           <span><bdi>{sideNames[i % sides.length]?.label ?? nameGroup(query, row)}</bdi> <bdi class="dim">{detail}</bdi></span>
           <span class="num">{formatRow({ ...answer, interpretation: sides[i % sides.length] ?? query }, row)}</span>

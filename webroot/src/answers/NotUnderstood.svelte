@@ -36,8 +36,8 @@
 
 <div role="status">
   {#if shown}
-    {@const { words, suggestion } = shown.reason}
-    <div class="card" class:outdated={shown.text !== text} data-testid="not-understood">
+    {const { words, suggestion } = $derived(shown.reason)}
+    <div class={['card', { outdated: shown.text !== text }]} data-testid="not-understood">
       <p class="dim">{words.length ? w.answers.unknownWords(words) : w.answers.unknownForm}</p>
       {#if suggestion}<p><span class="dim">{w.answers.askInstead}</span> <a class="link" href={formatRoute(withText(router.route, suggestion))}><bdi>{suggestion}</bdi></a></p>{/if}
     </div>

@@ -45,7 +45,7 @@
 
 <a class="num" href={linkRecord(query, query.operation === 'at' && query.from && row.date < query.from ? { date: query.from } : row)}>
   {#if name}<b><bdi>{name}</bdi></b> <span class="dim small">{time}</span>{:else}<span>{time}</span>{/if}
-  <span class="dim" class:below={name}>{details}</span>
+  <span class={['dim', { below: name }]}>{details}</span>
 </a>
 
 <style>

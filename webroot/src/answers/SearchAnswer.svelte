@@ -36,7 +36,7 @@
   $effect(() => void (answer && onanswer?.()))
 </script>
 
-<section class="card" class:captioned={caption} role={caption && 'group'} aria-label={caption ?? w.answers.title} data-testid="answer">
+<section class={['card', { captioned: caption }]} role={caption && 'group'} aria-label={caption ?? w.answers.title} data-testid="answer">
   {#if caption}<p class="dim small">{caption}</p>{/if}
   {#if !loaded.error}
     <p class="lead" role="status" data-testid="answer-sentence">
@@ -51,7 +51,7 @@
   {#if candidates.length}
     <p class="links">
       {#each candidates as { name, detail, date, interpretation }, i (i)}
-        {@const related = findRelated(listSides(interpretation)[0] ?? interpretation)}
+        {const related = $derived(findRelated(listSides(interpretation)[0] ?? interpretation))}
         <button class="chip" aria-pressed={JSON.stringify(interpretation) === JSON.stringify(chosen)} onclick={() => (chosen = interpretation)}>
           {#if date && related}{describeAnchorChoice(related, name, date, detail)}{:else}{w.placeName(name)}{detail ? ` (${translatePlace(detail)})` : ''}{/if}
         </button>
@@ -60,8 +60,8 @@
   {/if}
   {#if followUp}<LoadState of={loaded} />{/if}
   {#if answer && query}
-    {@const notes = describeNotes(answer)}
-    {@const photos = answer.value ? linkPhotoContent(query) : undefined}
+    {const notes = $derived(describeNotes(answer))}
+    {const photos = $derived(answer.value ? linkPhotoContent(query) : undefined)}
     <AnchorLine {answer} />
     {#if photos}<p><a class="link" href={photos} data-testid="answer-photos">{w.answers.photoContent.link}</a></p>{/if}
     {#if notes}<p class="dim">{notes}</p>{/if}

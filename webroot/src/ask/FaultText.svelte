@@ -10,5 +10,5 @@
 
 <p class="wrong" role="alert" data-testid="ask-fault">
   {#if translation}{translation}<br />{/if}
-  <span class:dim={translation} lang={fault.code && 'en'}>{fault.detail}</span>
+  <span class={{ dim: translation }} lang={fault.code && 'en'}>{fault.detail}</span>
 </p>

@@ -101,7 +101,7 @@
     <button type="button" class="button" onclick={() => (runningTest ? clearOutcome() : test())} data-testid="model-test">{runningTest ? s.cancelTest : s.test}</button>
     <button type="button" class="button" onclick={onclose}>{w.cancel}</button>
   </p>
-  <p class="small" class:dim={passedMillis === undefined} role="status" data-testid="model-test-status">
+  <p class={['small', { dim: passedMillis === undefined }]} role="status" data-testid="model-test-status">
     {#if runningTest}{s.testing}{:else if passedMillis !== undefined}{s.passed(duration(Math.max(0.1, passedMillis / 1000)))}{:else if !fault}{s.testHint}{/if}
   </p>
   {#if fault}<div {@attach (element) => element.scrollIntoView({ block: 'nearest' })}><FaultText {fault} /></div>{/if}

@@ -21,7 +21,7 @@
 </script>
 
 {#snippet piece({ text, source: number, mark }: AskPart)}
-  {@const source = sources.find((each) => each.number === number)}
+  {const source = $derived(sources.find((each) => each.number === number))}
   {#if source}
     <a class="link" href={link(source)} title={nameSource(source)} aria-label="{text} {nameSource(source)}">{text}</a>
   {:else if mark === 'link'}

@@ -14,14 +14,14 @@
 
 <ol aria-label={w.ask.steps}>
   {#each turn.steps as step (step.number)}
-    {@const state = step.state === 'running' && turn.state !== 'running' ? 'cancelled' : step.state}
-    {@const hasCard = !!(step.answer ?? step.unanswered)}
-    {@const Icon = ICONS[state]}
+    {const state = $derived(step.state === 'running' && turn.state !== 'running' ? 'cancelled' : step.state)}
+    {const hasCard = $derived(!!(step.answer ?? step.unanswered))}
+    {const Icon = $derived(ICONS[state])}
     <li data-testid="ask-step" data-state={state}>
-      <div class="note small" class:ok={state === 'done'} class:bad={state === 'failed'}>
+      <div class={['note small', { ok: state === 'done', bad: state === 'failed' }]}>
         <Icon size={16} strokeWidth={2} aria-hidden="true" />
         <div>
-          <p>{nameTool(step)} {#if !hasCard}<bdi class="dim">{describeArguments(step)}</bdi>{/if} <span class:visually-hidden={state === 'done'}>({w.ask.stepStates[state]})</span></p>
+          <p>{nameTool(step)} {#if !hasCard}<bdi class="dim">{describeArguments(step)}</bdi>{/if} <span class={{ 'visually-hidden': state === 'done' }}>({w.ask.stepStates[state]})</span></p>
           {#if step.error}<details class="dim"><summary>{w.ask.stepError}</summary><p lang="en">{step.error}</p></details>{/if}
           {#if step.shortened}<p class="dim">{w.ask.shortened}</p>{/if}
         </div>

@@ -27,9 +27,9 @@
       {#each hits.filter((hit) => hit.date === date) as hit, i (i)}
         <li>
           <a href={linkTo(hit)} data-testid="topic-record">
-            <span class="text">{#if hit.kind === 'event' && date}<span class="time dim num">{hit.local_time ? clock(`${date}T${hit.local_time}Z`, 'UTC') : w.periods.allDay}</span>{/if} <bdi class:title={hit.lines}>{hit.title || (!hit.lines && hit.snippet) || kindLabel(hit.kind)}</bdi> {#if describe(hit)}<span class="dim">· <bdi>{describe(hit)}</bdi></span>{/if}</span>
+            <span class="text">{#if hit.kind === 'event' && date}<span class="time dim num">{hit.local_time ? clock(`${date}T${hit.local_time}Z`, 'UTC') : w.periods.allDay}</span>{/if} <bdi class={{ title: hit.lines }}>{hit.title || (!hit.lines && hit.snippet) || kindLabel(hit.kind)}</bdi> {#if describe(hit)}<span class="dim">· <bdi>{describe(hit)}</bdi></span>{/if}</span>
             <span class="small dim">{nameService(hit)}</span>
-            {#if hit.lines}<div class="lines" class:dim={hit.kind === 'event'}><NoteText text={hit.lines.join('\n')} /></div>{/if}
+            {#if hit.lines}<div class={['lines', { dim: hit.kind === 'event' }]}><NoteText text={hit.lines.join('\n')} /></div>{/if}
           </a>
         </li>
       {/each}

@@ -21,9 +21,9 @@
 {#if columns.length > 1}
   <div class="small num" role="group" aria-label={w.browse.chart} {@attach showLatest} data-testid="time-chart">
     {#each columns as column (column.from)}
-      {@const { from, to } = column}
+      {const { from, to } = $derived(column)}
       {#if column.count}
-        {@const label = `${periodLabel({ from: dayOf(from), to: dayOf(to) - 1 })}: ${describe(column.count)}`}
+        {const label = $derived(`${periodLabel({ from: dayOf(from), to: dayOf(to) - 1 })}: ${describe(column.count)}`)}
         <a href={formatRoute({ ...router.route, range: { from, to } })} title={label}>
           <span class="dim" aria-hidden="true">{count(column.count)}</span>
           <i style:height="{(104 * column.count) / most}px"></i>

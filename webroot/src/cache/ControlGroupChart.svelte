@@ -19,7 +19,7 @@
   <h3>{s.control}</h3>
   {@render line(s.warmed, 'warmed', control.warmed)}
   {@render line(s.spared, 'spared', control.spared)}
-  {#if control.gainPp !== null}<p class="gain num" class:pays><Rich text={s.gain(points(control.gainPp))} /></p>{/if}
+  {#if control.gainPp !== null}<p class={['gain num', { pays }]}><Rich text={s.gain(points(control.gainPp))} /></p>{/if}
   <p lang="en">{control.sentence}</p>
   <p class="small dim">{s.controlText}</p>
 </figure>

@@ -9,7 +9,7 @@
 </script>
 
 <p class="dim num" aria-label={s.node} role="group" data-testid="node">
-  {s.process} <b>{node.id}</b> {hintsText(node)}, {caughtUpText(node.caughtUpMillisAgo)}. <span class:wrong={node.redis.status === 'away'} title={node.redis.detail}>{s.redis[node.redis.status]}{node.redis.status === 'away' && node.redis.detail ? `: ${node.redis.detail}` : '.'}</span>
+  {s.process} <b>{node.id}</b> {hintsText(node)}, {caughtUpText(node.caughtUpMillisAgo)}. <span class={{ wrong: node.redis.status === 'away' }} title={node.redis.detail}>{s.redis[node.redis.status]}{node.redis.status === 'away' && node.redis.detail ? `: ${node.redis.detail}` : '.'}</span>
 </p>
 
 <style>

@@ -18,7 +18,7 @@
         <thead class="small dim"><tr>{#each s.policyColumns as column (column)}<th scope="col">{column}</th>{/each}</tr></thead>
         <tbody>
           {#each rows as r (r.policy)}
-            <tr class:used={r.policy === region.policy}>
+            <tr class={{ used: r.policy === region.policy }}>
               <th scope="row">{policyName(r.policy)}{#if r.policy === region.policy}<span class="visually-hidden"> ({s.isInUse})</span>{/if}</th>
               <td>{percent(r.hitRatio)}</td>
               <td>{percent(r.byteHitRatio)}</td>

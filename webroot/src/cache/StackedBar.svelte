@@ -26,7 +26,7 @@
   </div>
   <figcaption class="small num" aria-hidden="true">
     {#if sum || !emptyText}
-      {#each parts as p (p.key)}<span class:dim={!p.value} title={p.meaning}><i class={p.key}></i>{p.label} {p.text}</span>{/each}
+      {#each parts as p (p.key)}<span class={{ dim: !p.value }} title={p.meaning}><i class={p.key}></i>{p.label} {p.text}</span>{/each}
     {:else}<span class="dim">{emptyText}</span>{/if}
   </figcaption>
 </figure>

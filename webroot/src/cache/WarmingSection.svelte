@@ -35,7 +35,7 @@
               <thead class="small dim"><tr>{#each s.whyColumns as column (column)}<th scope="col">{column}</th>{/each}</tr></thead>
               <tbody>
                 {#each warmer.sources as source (source.source)}
-                  <tr class:dim={source.off}>
+                  <tr class={{ dim: source.off }}>
                     <th scope="row">{sourceName(source.source)}{source.off ? ` (${s.rests})` : ''}<span class="small dim">{source.off ? s.didNotPay : sourceDescription(source.source)}</span></th>
                     <td>{count(source.loads)}</td>
                     <td>{source.loads ? percent(source.useful / source.loads) : '–'}</td>

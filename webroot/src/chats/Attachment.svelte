@@ -23,7 +23,7 @@
 </script>
 
 {#if photo}
-  <button class="picture" class:sticker={kind === 'sticker'} style:aspect-ratio={Math.min(2, Math.max(0.7, aspectOf(photo)))} aria-label={label} onclick={() => onview(photo.id)} data-testid="chat-picture">
+  <button class={['picture', { sticker: kind === 'sticker' }]} style:aspect-ratio={Math.min(2, Math.max(0.7, aspectOf(photo)))} aria-label={label} onclick={() => onview(photo.id)} data-testid="chat-picture">
     <Thumbnail {photo} />
   </button>
 {:else if fileId}
@@ -31,7 +31,7 @@
 {:else if attachment.document}
   <a class="file" href={linkToDocument(attachment.document)} data-testid="open-document"><FileText size={20} strokeWidth={1.75} aria-hidden="true" /><bdi>{attachment.name}</bdi></a>
 {:else}
-  {@const Icon = kind === 'image' || kind === 'sticker' ? ImageOff : Paperclip}
+  {const Icon = $derived(kind === 'image' || kind === 'sticker' ? ImageOff : Paperclip)}
   <div class="missing" data-testid="chat-placeholder">
     <Icon size={20} strokeWidth={1.75} aria-hidden="true" />
     <p>

@@ -45,8 +45,8 @@
   }
 </script>
 
-<div class="message" class:own={isOwn} class:notice={isNotice}>
-  <div class="bubble" class:selected={isSelected} aria-current={isSelected ? 'true' : undefined} data-testid="bubble">
+<div class={['message', { own: isOwn, notice: isNotice }]}>
+  <div class={['bubble', { selected: isSelected }]} aria-current={isSelected ? 'true' : undefined} data-testid="bubble">
     {#if isOwn}
       <span class="visually-hidden">{w.chats.you}:</span>
     {:else if showsSender}
@@ -61,7 +61,7 @@
     {/if}
     <div class="body">
       {#if isCall}
-        {@const Icon = message.call === 'missed' ? PhoneMissed : Phone}
+        {const Icon = $derived(message.call === 'missed' ? PhoneMissed : Phone)}
         <p class="fact" style:width={text ? '100%' : undefined}><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{callText(message)}</p>
       {/if}
       {#if text}<LinkedText {text} passage={isSelected ? router.route.quote : undefined} />{:else if isEmpty}<p class="dim">{w.chats.noText}</p>{/if}
@@ -75,7 +75,7 @@
     </ul>
   {/if}
   {#if isSelected}
-    {@const { sender, direction } = message}
+    {const { sender, direction } = $derived(message)}
     <div class="tools" bind:this={tools} data-testid="message-actions">
       <a class="button plain" href={href('day', isoOf(messageDay(message)))}>{w.search.openDay}</a>
       {#if sender && !direction && !isNotice}<button class="button plain" title={w.chats.isMeHint} onclick={() => correct([linkEdit(ME, senderId, !isOwn)], isOwn ? w.people.own.removed : w.people.own.added)}>{isOwn ? w.chats.isNotMe : w.chats.isMe}</button>{/if}

@@ -40,8 +40,8 @@
 <header>
   <a class="button plain icon tool" href={back} aria-label={w.chats.back} title={w.chats.back}><ArrowLeft size={20} strokeWidth={1.75} aria-hidden="true" /></a>
   {#if conversation}
-    {@const { addresses, first, last } = conversation}
-    {@const name = conversationName(conversation)}
+    {const { addresses, first, last } = $derived(conversation)}
+    {const name = $derived(conversationName(conversation))}
     <div class="name">
       <h1>{#if partner}<a class="link" href={href('people', partner)}><bdi>{name}</bdi></a>{:else}<bdi>{name}</bdi>{/if}</h1>
       <p class="dim small">{[sourceName(conversation.service), countsText(conversation), ...addresses.filter((address) => !name.includes(address)).slice(0, MOST_ADDRESSES)].join(' · ')}</p>

@@ -29,8 +29,8 @@
 
 <ol class="rows">
   {#each conversations as conversation (conversation.id)}
-    {@const { id, last, service } = conversation}
-    {@const author = authorOf(conversation)}
+    {const { id, last, service } = $derived(conversation)}
+    {const author = $derived(authorOf(conversation))}
     <li>
       <a href={formatRoute({ page: 'chats', id, options })} aria-current={id === current ? 'true' : undefined} onkeydown={moveBetweenRows} data-id={id} data-testid="conversation-row">
         <b class="cut"><bdi>{conversationName(conversation)}</bdi></b>

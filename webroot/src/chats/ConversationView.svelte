@@ -108,9 +108,9 @@
   {#if !shown.error}<p class="edge dim small">{shown.page?.earlier === false ? w.chats.start : w.entries.loading}</p>{/if}
   <ol>
     {#each messages as message, i (message.id)}
-      {@const before = messages[i - 1]}
-      {@const isContinued = continues(message, before)}
-      <li class:continued={isContinued} data-message={message.id}>
+      {const before = $derived(messages[i - 1])}
+      {const isContinued = $derived(continues(message, before))}
+      <li class={{ continued: isContinued }} data-message={message.id}>
         {#if !before || messageDay(before) !== messageDay(message)}<h2 class="dim">{fullDay(messageDay(message))}</h2>{/if}
         <Bubble {message} service={conversation.service} isFromUser={ownNames.wrote(message, conversation.service)} showsSender={!isContinued && needsSender(message, conversation)} isSelected={message.id === selected} onselect={remember} onview={view} />
       </li>

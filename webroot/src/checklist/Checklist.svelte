@@ -20,8 +20,8 @@
     </div>
     <ol>
       {#each checklist.steps as { key, href, isDone } (key)}
-        {@const Icon = isDone ? CircleCheck : Circle}
-        <li class="note" class:done={isDone} data-done={isDone}>
+        {const Icon = $derived(isDone ? CircleCheck : Circle)}
+        <li class={['note', { done: isDone }]} data-done={isDone}>
           <Icon size={20} strokeWidth={1.75} aria-hidden="true" />
           {#if isDone}
             <span class="dim">{s.steps[key].name}<span class="visually-hidden">: {s.done}</span></span>

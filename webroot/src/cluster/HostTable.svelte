@@ -16,11 +16,11 @@
     {#each nodes as node (node.name)}
       <tr data-role={node.role}>
         <th scope="row">{node.name} <span class="dim small num">{node.address}</span></th>
-        <td data-label={s.columns.role} class:dim={node.role === 'none'} class:fault={node.role === 'unreachable' || node.role === 'not_replicating'}>{s.roles[node.role]}</td>
-        <td data-label={s.columns.timeline} class="num" class:unset={node.timeline === null}>{node.timeline ?? '–'}</td>
-        <td data-label={s.columns.lag} class="num" class:unset={node.lag_bytes === null}>{node.lag_bytes === null ? '–' : bytes(node.lag_bytes)}</td>
-        <td data-label={s.columns.etcd} class:unset={node.etcd === 'none'} class:fault={node.etcd === 'down' || node.etcd === 'no_majority'}>{s.etcdStates[node.etcd]}</td>
-        <td data-label={s.columns.redis} class:unset={node.redis === 'none'} class:fault={node.redis === 'down'}>{s.redisStates[node.redis]}</td>
+        <td data-label={s.columns.role} class={{ dim: node.role === 'none', fault: node.role === 'unreachable' || node.role === 'not_replicating' }}>{s.roles[node.role]}</td>
+        <td data-label={s.columns.timeline} class={['num', { unset: node.timeline === null }]}>{node.timeline ?? '–'}</td>
+        <td data-label={s.columns.lag} class={['num', { unset: node.lag_bytes === null }]}>{node.lag_bytes === null ? '–' : bytes(node.lag_bytes)}</td>
+        <td data-label={s.columns.etcd} class={{ unset: node.etcd === 'none', fault: node.etcd === 'down' || node.etcd === 'no_majority' }}>{s.etcdStates[node.etcd]}</td>
+        <td data-label={s.columns.redis} class={{ unset: node.redis === 'none', fault: node.redis === 'down' }}>{s.redisStates[node.redis]}</td>
       </tr>
     {/each}
   </tbody>

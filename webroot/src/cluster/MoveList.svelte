@@ -38,7 +38,7 @@
 <div class="list" tabindex="-1" bind:this={list} data-testid="moves">
   {#if moves.error}<p class="outdated num" role="status">{moves.latest ? w.settings.cluster.asOf(clock(moves.receivedAt), moves.error) : w.settings.cluster.retrying(moves.error)}</p>{/if}
   {#each batches as batch (batch.id)}
-    {@const title = batch.reason === 'drain' ? s.draining(batch.from) : s.reasons[batch.reason]}
+    {const title = $derived(batch.reason === 'drain' ? s.draining(batch.from) : s.reasons[batch.reason])}
     <h3 aria-live="polite">{title}{#if batch.total > 1}: <span class="num">{s.arrived(batch.arrived, batch.total)}</span>{/if}</h3>
     {#if batch.total > 1}
       <div class="progress" role="progressbar" aria-label={title} aria-valuenow={batch.arrived} aria-valuemax={batch.total}><i style:width="{(100 * batch.arrived) / batch.total}%"></i></div>

@@ -40,7 +40,7 @@
 </script>
 
 <div data-testid="plan">
-  <p role="status" class:dim={!plan && !queued}>
+  <p role="status" class={{ dim: !plan && !queued }}>
     {#if isBusy}{s.measuring}
     {:else if queued}{s.queued(queued.moves.length)}
     {:else if !plan}{s.lead}
@@ -60,8 +60,8 @@
             <th scope="row"><b><bdi>{move.name}</bdi></b></th>
             <td data-label={s.columns.from}>{move.from}</td>
             <td data-label={s.columns.to}>{move.to}</td>
-            <td data-label={s.columns.size} class="num" class:unset={move.bytes === null}>{move.bytes === null ? '–' : bytes(move.bytes)}</td>
-            <td data-label={s.columns.mqtt} class="num" class:unset={!move.mqttDevices}>{move.mqttDevices === null ? '–' : count(move.mqttDevices)}</td>
+            <td data-label={s.columns.size} class={['num', { unset: move.bytes === null }]}>{move.bytes === null ? '–' : bytes(move.bytes)}</td>
+            <td data-label={s.columns.mqtt} class={['num', { unset: !move.mqttDevices }]}>{move.mqttDevices === null ? '–' : count(move.mqttDevices)}</td>
           </tr>
         {/each}
       </tbody>

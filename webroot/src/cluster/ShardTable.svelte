@@ -15,7 +15,7 @@
   </thead>
   <tbody>
     {#each status.shards as shard (shard.name)}
-      {@const isThis = shard.name === status.name}
+      {const isThis = $derived(shard.name === status.name)}
       <tr data-shard={shard.name}>
         <th scope="row">
           <span>
@@ -23,10 +23,10 @@
             {#if isThis}<span class="dim small">{shard.url}</span>{:else}<a class="link small" href="{shardOrigin(shard.url)}/#/cluster">{shard.url}</a>{/if}
           </span>
         </th>
-        <td data-label={s.columns.health} class:fault={shard.status !== 'up'}>{s.states[shard.status]}</td>
-        <td data-label={s.columns.members} class="num" class:unset={shard.accounts === null}>{shard.accounts === null ? '–' : count(shard.accounts)}</td>
-        <td data-label={s.columns.size} class="num" class:unset={shard.bytes === null}>{shard.bytes === null ? '–' : bytes(shard.bytes)}</td>
-        <td data-label={s.columns.version} class:unset={shard.version === null}>{shard.version ?? '–'}</td>
+        <td data-label={s.columns.health} class={{ fault: shard.status !== 'up' }}>{s.states[shard.status]}</td>
+        <td data-label={s.columns.members} class={['num', { unset: shard.accounts === null }]}>{shard.accounts === null ? '–' : count(shard.accounts)}</td>
+        <td data-label={s.columns.size} class={['num', { unset: shard.bytes === null }]}>{shard.bytes === null ? '–' : bytes(shard.bytes)}</td>
+        <td data-label={s.columns.version} class={{ unset: shard.version === null }}>{shard.version ?? '–'}</td>
       </tr>
     {/each}
   </tbody>

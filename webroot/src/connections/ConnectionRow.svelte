@@ -40,7 +40,7 @@
     {#if c.imports}· <a class="link" href="#/add/{c.id}">{s.imports(c.imports)}</a>{/if}
   </p>
   {#if c.progress?.total}
-    {@const { folder, done, total } = c.progress}
+    {const { folder, done, total } = $derived(c.progress)}
     <div class="progress" aria-hidden="true"><i style:width="{(100 * done) / total}%"></i></div>
     <p class="dim small num">{s.progress(folder, done, total)}</p>
   {/if}

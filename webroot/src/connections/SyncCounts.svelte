@@ -20,7 +20,7 @@
   <summary class="num">{describe(counts)}</summary>
   <ul class="small num">
     {#each counts as count, index (index)}
-      <li class:wrong={count.missing > 0}><bdi>{count.folder}</bdi>: {describe([count])}</li>
+      <li class={{ wrong: count.missing > 0 }}><bdi>{count.folder}</bdi>: {describe([count])}</li>
     {/each}
   </ul>
 </details>

@@ -177,8 +177,8 @@
           {#if said.length}<button role="menuitem" disabled={busy} onclick={back} data-testid="back"><Undo2 size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.fix.back}</span></button><hr />{/if}
           {#each menu as item, i (i)}
             {#if item}
-              {@const Icon = item.icon}
-              <button role="menuitem" class:bad={item.isBad} onclick={() => open(item.form as Form)}><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{item.text}</span></button>
+              {const Icon = $derived(item.icon)}
+              <button role="menuitem" class={{ bad: item.isBad }} onclick={() => open(item.form as Form)}><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{item.text}</span></button>
             {:else}<hr />{/if}
           {/each}
         </div>
@@ -223,7 +223,7 @@
       {:else if form === 'similar' && similar}
         <SimilarMoves {similar} before={title} {mode} {onclose} />
       {:else if form === 'why'}
-        {@const told = part.kind === 'stay' ? part.stay : part.move}
+        {const told = $derived(part.kind === 'stay' ? part.stay : part.move)}
         <h2>{w.fix.why}</h2>
         <table class="facts">
           <tbody>

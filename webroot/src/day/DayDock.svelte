@@ -26,7 +26,7 @@
 
 <section class="dock" aria-label={w.day.ribbon}>
   <LifeRibbon {life} from={Math.max(life.first, startOfYear(year))} to={Math.min(life.last, startOfYear(year + 1) - 1)} layout={yearRow} columns={366} {width} height={46} at={day} {onopen}>
-    {#each monthAxis(yearRow.px) as m, k (k)}<text class:on={k === 0} x={m.x} y="12">{k ? m.name : year}</text>{/each}
+    {#each monthAxis(yearRow.px) as m, k (k)}<text class={{ on: k === 0 }} x={m.x} y="12">{k ? m.name : year}</text>{/each}
   </LifeRibbon>
   <svg {width} height="42" viewBox="0 0 {width} 42" aria-hidden="true"><path class="wedge" d="M{column} 0L0 42H{width}L{column + yearRow.px} 0z" /></svg>
   {@render hours(width)}

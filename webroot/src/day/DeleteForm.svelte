@@ -68,7 +68,7 @@
 <p class="dim">{s.period(clock(from, zone), clock(to, zone), zone)}</p>
 <div aria-live="polite" data-testid="deletion-preview">
   {#if preview}
-    {@const points = preview.removed['fix'] ?? 0}
+    {const points = $derived(preview.removed['fix'] ?? 0)}
     <p>{s.counts(points, sum(preview.removed) - points)} {sum(preview.redacted) ? s.redacted(sum(preview.redacted)) : ''}</p>
     <PlaceFileList paths={preview.placeFiles ?? []} />
     <ul>
@@ -76,7 +76,7 @@
         <li>
           <b>{file.name}</b> <span class="dim num">{bytes(file.bytes)}</span>
           <p class="dim">{contents(file.contents)}</p>
-          <p class:lost={file.action === 'remove' && !file.locationOnly}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]} {losesData(file) ? s.lost : ''}</p>
+          <p class={{ lost: file.action === 'remove' && !file.locationOnly }}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]} {losesData(file) ? s.lost : ''}</p>
         </li>
       {/each}
     </ul>

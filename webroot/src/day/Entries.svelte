@@ -107,14 +107,14 @@
 </script>
 
 {#snippet strip(row: Row)}
-  {@const photos = photosAmong(row.entries).filter((photo) => photo.file)}
-  {@const shown = photos.slice(0, PHOTO_COLUMNS * (roomy ? 3 : 1))}
+  {const photos = $derived(photosAmong(row.entries).filter((photo) => photo.file))}
+  {const shown = $derived(photos.slice(0, PHOTO_COLUMNS * (roomy ? 3 : 1)))}
   {#if shown.length}<li class="strip"><Strip photos={shown} columns={PHOTO_COLUMNS} more={photos.length - shown.length} onopen={({ id }) => view(id)} /></li>{/if}
 {/snippet}
 
 {#snippet one(e: Entry, isInner: boolean)}
-  {@const Icon = iconOf(e)}
-  <li class:inner={isInner} class:open={open?.id === e.id}>
+  {const Icon = $derived(iconOf(e))}
+  <li class={{ inner: isInner, open: open?.id === e.id }}>
     <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry" data-entry={e.id}>
       <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{timeNote(e)}</span>
     </button>
@@ -122,15 +122,15 @@
 {/snippet}
 
 {#snippet conversation(e: Entry, chat: NonNullable<ListedEntry['chat']>)}
-  {@const Icon = ICONS[chat.messages ? 'chat' : 'call']}
-  {@const [from, to] = [entryClock(e, zone), entryClock(e, zone, chat.last)]}
+  {const Icon = $derived(ICONS[chat.messages ? 'chat' : 'call'])}
+  {const [from, to] = $derived([entryClock(e, zone), entryClock(e, zone, chat.last)])}
   <li class="conversation">
     <a href={formatRoute(messageRoute(e.id))} data-testid="day-conversation">
       <time>{from}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" />
       <span><bdi>{e.title || w.entries.untitled.chat}</bdi> ({e.sources.map((source) => sourceName(source === 'meta' ? (e.service ?? source) : source)).join(', ')}): {countsText(chat)}{from === to ? '' : `, ${w.chats.until(to)}`}{timeNote(e)}</span>
     </a>
     {#if chat.partner}
-      {@const label = w.people.pageOf(nameOf(chat.partner))}
+      {const label = $derived(w.people.pageOf(nameOf(chat.partner)))}
       <a class="partner" href={formatRoute({ page: 'people', id: personId(e.sources[0] ?? '', chat.partner) })} aria-label={label} title={label} data-testid="day-person"><UserRound size={18} strokeWidth={1.75} aria-hidden="true" /></a>
     {/if}
   </li>
@@ -143,15 +143,15 @@
 
 <ul data-testid="entries">
   {#each rows as row (row.entries[0]?.id)}
-    {@const [first] = row.entries}
+    {const [first] = $derived(row.entries)}
     {#if first?.chat}
       {@render conversation(first, first.chat)}
     {:else if row.entries.length === 1 && first}
       {@render one(first, false)}
       {@render strip(row)}
     {:else}
-      {@const Icon = first ? iconOf(first) : ICONS[row.family]}
-      {@const isOpen = unfolded.includes(row.key)}
+      {const Icon = $derived(first ? iconOf(first) : ICONS[row.family])}
+      {const isOpen = $derived(unfolded.includes(row.key))}
       <li>
         <button onclick={() => toggle(row)} aria-expanded={isOpen} data-testid="folded">
           <time>{first && !first.wholeDay ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{first?.session ? sessionText(row.entries) : w.entries.many[row.family](row.entries.length)}{first ? timeNote(first) : ''}</span>
@@ -159,7 +159,7 @@
       </li>
       {@render strip(row)}
       {#if isOpen}
-        {@const shown = whole.includes(row.key) ? row.entries : row.entries.slice(0, MOST)}
+        {const shown = $derived(whole.includes(row.key) ? row.entries : row.entries.slice(0, MOST))}
         {#each shown as e (e.id)}{@render one(e, true)}{/each}
         {#if shown.length < row.entries.length}
           <li class="inner"><button onclick={() => (whole = [...whole, row.key])}><time></time><i></i><span class="link">{w.entries.more(row.entries.length - shown.length)}</span></button></li>

@@ -56,15 +56,15 @@
 </script>
 
 {#each parts as p (p.from)}
-  {@const [left, wide] = [x(p.from), Math.max(0.5, x(p.to) - x(p.from) - 1)]}
+  {const [left, wide] = $derived([x(p.from), Math.max(0.5, x(p.to) - x(p.from) - 1)])}
   {#if p.kind === 'stay'}
-    {@const calm = p.stay.town === home}
-    {@const high = calm ? LOW : HIGH}
+    {const calm = $derived(p.stay.town === home)}
+    {const high = $derived(calm ? LOW : HIGH)}
     <path d={box(left, MIDDLE - high / 2, wide, high, calm ? 0 : 2)} fill="var(--{calm ? 'home' : 'town'}{p.stay.hue})" />
     {#if calm}<path d={box(left, MIDDLE + high / 2 - 1.5, wide, 1.5)} fill="var(--town{p.stay.hue})" />{/if}
     {#if fits(p.stay.place.name, wide)}<text class="name" x={left + 6} y={MIDDLE + 4.3} style:fill={calm ? 'var(--text)' : `var(--on-town${p.stay.hue})`}>{p.stay.place.name}</text>{/if}
   {:else if p.kind === 'move' || (p.kind === 'gap' && p.metres)}
-    {@const dash = p.kind === 'move' ? MODE_LINES[p.move.mode].dash : undefined}
+    {const dash = $derived(p.kind === 'move' ? MODE_LINES[p.move.mode].dash : undefined)}
     <path d="M{left} {MIDDLE}h{wide}" stroke="var(--text)" stroke-width="2" stroke-dasharray={dash?.map((d) => Math.max(1.5, d * 2.2)).join(' ')} />
   {:else if p.kind === 'gap'}
     <path d={box(left, MIDDLE - LOW / 2, wide, LOW)} fill="url(#hatch)" />

@@ -60,18 +60,18 @@
 </script>
 
 {#snippet sign(p: Part)}
-  {@const teller = tellerOf(p, others)}
+  {const teller = $derived(tellerOf(p, others))}
   {#if teller}
-    {@const Sign = SIGNS[teller.kind]}
+    {const Sign = $derived(SIGNS[teller.kind])}
     <span class="sign" title={w.day.toldBy(teller.name)}><Sign size={16} strokeWidth={1.75} aria-hidden="true" /><span class="visually-hidden">, {w.day.toldBy(teller.name)}</span></span>
   {/if}
 {/snippet}
 
 <ol aria-label={w.day.story} data-testid="story">
   {#each parts as p, i (p.from)}
-    {@const now = moment !== undefined && moment >= p.from && moment < p.to}
+    {const now = $derived(moment !== undefined && moment >= p.from && moment < p.to)}
     {#if p.kind !== 'ahead'}
-      <li class="{p.kind === 'gap' && p.metres ? 'move' : p.kind} {p.kind === 'move' ? p.move.mode : ''}" class:calm={p.kind === 'stay' && p.stay.town === home} class:now class:open={open?.kind === p.kind && open.from === p.from}
+      <li class={[`${p.kind === 'gap' && p.metres ? 'move' : p.kind} ${p.kind === 'move' ? p.move.mode : ''}`, { calm: p.kind === 'stay' && p.stay.town === home, now, open: open?.kind === p.kind && open.from === p.from }]}
         style:--c={p.kind === 'stay' ? `var(--town${p.stay.hue})` : undefined} style:--h={p.kind === 'stay' ? `var(--home${p.stay.hue})` : undefined}>
         <button onclick={(e) => onopen(p, e.currentTarget)} onpointerenter={() => onpoint(p)} onfocus={() => onpoint(p)} aria-haspopup={p.kind === 'gap' ? undefined : 'menu'} title={p.kind === 'gap' ? w.edit.add.title : undefined} disabled={p.kind === 'gap' && !!p.metres}>
           <time>{hasClock(p, i) ? clock(p.from, p.zone) : ''}</time><i aria-hidden="true"></i>

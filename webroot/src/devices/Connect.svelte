@@ -91,7 +91,7 @@
         {#if heard?.own && heard.position}<a class="button primary" href="#/life">{s.seeIt}</a>
         {:else if heard}<button class="button primary" onclick={close}>{s.done}</button>
         {:else if app === 'webhook' && !again}<a class="button primary" href={href('devices', issued.device.id)}>{s.explain}</a>{/if}
-        <button class="button" class:plain={heard} onclick={() => (showsCode = true)}>{s.back}</button>
+        <button class={['button', { plain: heard }]} onclick={() => (showsCode = true)}>{s.back}</button>
       </p>
     {/if}
     {#if isUnread && !heard}<Trouble>{s.unread} {#if !again}<a class="link" href={href('devices', device?.id)}>{s.seeWhy}</a>{/if}</Trouble>{/if}

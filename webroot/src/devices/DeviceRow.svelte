@@ -38,9 +38,9 @@
       {:else if d.position}<span class="town"><i class="dot" style:--c={town && `var(--town${town.hue})`}></i>{d.position.town || w.atSea}</span>{/if}
       <span class="dim">{heardText(d, devices.now)}</span>
     </p>
-    <span class="town num" class:low={d.battery && d.battery.percent <= LOW_BATTERY}>
+    <span class={['town num', { low: d.battery && d.battery.percent <= LOW_BATTERY }]}>
       {#if d.battery}
-        {@const Battery = d.battery.percent > 66 ? BatteryFull : d.battery.percent > 25 ? BatteryMedium : BatteryLow}
+        {const Battery = $derived(d.battery.percent > 66 ? BatteryFull : d.battery.percent > 25 ? BatteryMedium : BatteryLow)}
         <Battery size={20} strokeWidth={1.75} aria-hidden="true" /><span class="visually-hidden">{s.battery}</span>{percentText(d.battery.percent)}
       {/if}
     </span>

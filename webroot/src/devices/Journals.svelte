@@ -50,7 +50,7 @@
 </script>
 
 {#each found?.journals ?? [] as j (j.day)}
-  {@const Chevron = open === j.day ? ChevronDown : ChevronRight}
+  {const Chevron = $derived(open === j.day ? ChevronDown : ChevronRight)}
   <button class="line day" aria-expanded={open === j.day} onclick={() => (open = open === j.day ? '' : j.day)} data-testid="journal">
     <span>{fullDay(dayOf(j.day))} <span class="dim num">{s.messages(j.messages)}{#if j.counts.rejected}, <span class="bad">{w.live.leftOut(j.counts.rejected)}</span>{/if}</span></span>
     <Chevron size={18} strokeWidth={1.75} aria-hidden="true" />

@@ -52,7 +52,7 @@
 </script>
 
 {#snippet flag(member: 'friends' | 'forwards')}
-  {@const [name, text] = s[member]}
+  {const [name, text] = $derived(s[member])}
   <div class="line"><span>{name} <span class="dim">{text}</span></span><Switch {name} hideName on={d[member]} onswitch={(on) => change({ [member]: on })} /></div>
 {/snippet}
 

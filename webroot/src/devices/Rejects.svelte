@@ -20,7 +20,7 @@
 <table class="facts">
   <tbody>
     {#each journal.rejects as r (r.reason)}
-      {@const [name, meaning] = reasonOf(r.reason)}
+      {const [name, meaning] = $derived(reasonOf(r.reason))}
       <tr><th scope="row">{name} <span class="dim">{meaning}</span></th><td>{count(r.count)}</td></tr>
     {/each}
   </tbody>

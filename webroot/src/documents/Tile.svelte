@@ -16,7 +16,7 @@
 <a href={linkToDocument(file.id)} title={formatTitle(file)} data-testid="document" {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>
   <span class="sheet">
     {#if picture.url}<img src={picture.url} alt="" />
-    {:else if !file.hasPreview || picture.reason}<span class="excerpt small" class:dim={!file.excerpt} dir="auto" aria-hidden={!!file.excerpt}>{file.excerpt || explainState(file)}</span>{/if}
+    {:else if !file.hasPreview || picture.reason}<span class={['excerpt small', { dim: !file.excerpt }]} dir="auto" aria-hidden={!!file.excerpt}>{file.excerpt || explainState(file)}</span>{/if}
   </span>
   <b><bdi>{formatTitle(file)}</bdi></b>
   <span class="dim small">{[file.source === 'file' ? w.documents.types[file.type] : w.documents.sources[file.source], formatDay(file)].filter(Boolean).join(' · ')}</span>

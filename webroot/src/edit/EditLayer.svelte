@@ -77,9 +77,9 @@
 </script>
 
 <div bind:clientWidth={width} bind:clientHeight={height} aria-hidden="true">
-  <canvas bind:this={canvas} class:selects={editor.dragSelects} data-testid="edit-layer" {onpointerdown} {onpointerup} onpointermove={(e) => (box &&= [box[0], offsetOf(e)])} onpointercancel={() => (box = undefined)}></canvas>
+  <canvas bind:this={canvas} class={{ selects: editor.dragSelects }} data-testid="edit-layer" {onpointerdown} {onpointerup} onpointermove={(e) => (box &&= [box[0], offsetOf(e)])} onpointercancel={() => (box = undefined)}></canvas>
   {#if box}
-    {@const [[ax, ay], [bx, by]] = box}
+    {const [[ax, ay], [bx, by]] = $derived(box)}
     <i style:translate="{Math.min(ax, bx)}px {Math.min(ay, by)}px" style:width="{Math.abs(bx - ax)}px" style:height="{Math.abs(by - ay)}px"></i>
   {/if}
 </div>

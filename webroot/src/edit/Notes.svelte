@@ -71,7 +71,7 @@
 
 <div class="notes" bind:this={root} data-testid="notes">
   {#each all ? slots : [] as slot (slot.key)}
-    {@const draft = drafts.get(slot.key) ?? (prompt && !slot.text ? '' : undefined)}
+    {const draft = $derived(drafts.get(slot.key) ?? (prompt && !slot.text ? '' : undefined))}
     {#if draft !== undefined}
       <form onsubmit={(e) => { e.preventDefault(); void save(slot, draft.trim()) }}>
         <textarea class="input" rows={prompt ? 3 : 4} aria-label={s.label} placeholder={prompt} aria-invalid={draft.length > LONGEST} value={draft} oninput={(e) => drafts.set(slot.key, e.currentTarget.value)} onkeydown={(e) => onkeydown(e, slot)}></textarea>

@@ -86,8 +86,8 @@
   <h3>{s.ignoredTitle}</h3>
   <ul class="rows" data-testid="outliers">
     {#each editor.outliers as run (`${run.start} ${run.reason} ${run.lon}`)}
-      {@const [start, end] = [clock(run.start, span.zone), clock(run.end, span.zone)]}
-      {@const when = start === end ? start : `${start} – ${end}`}
+      {const [start, end] = $derived([clock(run.start, span.zone), clock(run.end, span.zone)])}
+      {const when = $derived(start === end ? start : `${start} – ${end}`)}
       <li>
         <p><span class="num">{when}</span>, {s.count(run.points)} <button class="link" aria-label="{s.show}: {when}" onclick={() => showRun(run)}>{s.show}</button></p>
         <p class="dim">{s.reasons[run.reason] ?? run.text}</p>

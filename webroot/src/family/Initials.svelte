@@ -7,7 +7,7 @@
   const hue = $derived(hueOf(member.account))
 </script>
 
-<b class="small" class:stale={isStale(member.position?.ageSeconds ?? Infinity)} style:--c="var(--town{hue})" style:--on="var(--on-town{hue})" aria-hidden="true">{initialsOf(member.displayName ?? member.name)}</b>
+<b class={['small', { stale: isStale(member.position?.ageSeconds ?? Infinity) }]} style:--c="var(--town{hue})" style:--on="var(--on-town{hue})" aria-hidden="true">{initialsOf(member.displayName ?? member.name)}</b>
 
 <style>
   b {

@@ -19,9 +19,9 @@
 
 <div>
   {#each members as member, i (member.account)}
-    {@const [x, y] = offsetIn(view, lonLat(member.position))}
-    {@const [dx, dy] = covers[i]?.offset ?? [0, 0]}
-    {@const label = `${member.displayName ? `${member.displayName} (${member.name})` : member.name}, ${ageText(member.position.ageSeconds)}`}
+    {const [x, y] = $derived(offsetIn(view, lonLat(member.position)))}
+    {const [dx, dy] = $derived(covers[i]?.offset ?? [0, 0])}
+    {const label = $derived(`${member.displayName ? `${member.displayName} (${member.name})` : member.name}, ${ageText(member.position.ageSeconds)}`)}
     <i style:translate="{x}px {y - 1}px" style:width="{Math.hypot(dx, dy)}px" style:rotate="{Math.atan2(dy, dx)}rad" style:background="var(--town{hueOf(member.account)})"></i>
     <span style:translate="{x + dx - SIZE / 2}px {y + dy - SIZE / 2}px" role="img" aria-label={label} title={label} data-testid="other-dot"><Initials {member} /></span>
   {/each}

@@ -24,7 +24,7 @@
       </span>
       {#if displayName && !member.self}<span class="small dim">{w.accounts.signsInAs} <bdi>{name}</bdi></span>{/if}
     </span>
-    {#if battery !== null}<span class="small num" class:wrong={battery <= LOW_BATTERY}>{w.live.battery} {percentText(battery)}</span>{/if}
+    {#if battery !== null}<span class={['small num', { wrong: battery <= LOW_BATTERY }]}>{w.live.battery} {percentText(battery)}</span>{/if}
   </button>
 </li>
 

@@ -51,7 +51,7 @@
   <p class="dim">{s.noDevice} <a class="link" href="#/devices">{w.live.connect.title}</a></p>
 {/if}
 {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
-<div class="actions"><button class="button" class:primary={!current.sharing} aria-busy={busy} onclick={() => busy || save(!current.sharing)}>{current.sharing ? s.stop : s.start}</button></div>
+<div class="actions"><button class={['button', { primary: !current.sharing }]} aria-busy={busy} onclick={() => busy || save(!current.sharing)}>{current.sharing ? s.stop : s.start}</button></div>
 <p class="small dim">{s.ownTracks}</p>
 
 <style>

@@ -57,7 +57,7 @@
     <h2>{s.visits}</h2>
     <ol class="rows">
       {#each visits as v (v.start)}
-        {@const day = dayAt({ time: v.start, timeZone: v.timeZone })}
+        {const day = $derived(dayAt({ time: v.start, timeZone: v.timeZone }))}
         <li>
           <a class="num" href={href('day', isoOf(day))} data-testid="visit">
             <span>{shortDayAndYear(day)} <span class="dim">{clock(v.start, v.timeZone)}</span></span>

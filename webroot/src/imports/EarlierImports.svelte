@@ -31,7 +31,7 @@
 
 <ul class="rows">
   {#each shown as row (row.id)}
-    {@const [first] = row.imports}
+    {const [first] = $derived(row.imports)}
     <li data-testid="ledger" data-status={first?.ledger.status}>
       <button aria-expanded={isOpen(row)} onclick={() => (opened[row.id] = !isOpen(row))}>
         <span class="name">{row.title}</span>
@@ -40,7 +40,7 @@
         <ChevronDown size={18} strokeWidth={1.75} aria-hidden="true" />
       </button>
       {#if isOpen(row)}
-        {#if row.archive}<p class="parts" class:dim={!row.archive.missing.length}>{partsText(row.archive)}</p>{/if}
+        {#if row.archive}<p class={['parts', { dim: !row.archive.missing.length }]}>{partsText(row.archive)}</p>{/if}
         {#each row.imports as { ledger, earlier } (ledger.id)}<ImportFindings {ledger} /><Account {ledger} {earlier} isNamed={row.imports.length > 1} />{/each}
       {/if}
     </li>

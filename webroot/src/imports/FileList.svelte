@@ -28,7 +28,7 @@
 {#if shown.length || uploads.interrupted.length}
   <ul class="rows">
     {#each shown as { file, upload } (upload ?? file.name)}
-      {@const Icon = ICONS[file.state]}
+      {const Icon = $derived(ICONS[file.state])}
       <li class="note {file.state}" data-testid="upload">
         <Icon size={20} strokeWidth={1.75} aria-hidden="true" />
         <span class="name"><b>{fileName(shownPath(file.name))}</b> <span class="size dim">{bytes(file.bytes)}</span></span>

@@ -55,12 +55,12 @@
   </header>
   <h2 aria-live="polite">{told.title}</h2>
   {#if !isOver && handover.phase !== 'paused'}
-    {@const percent = Math.floor(handover.share * 100)}
+    {const percent = $derived(Math.floor(handover.share * 100))}
     <div class="progress" role="progressbar" aria-label={w.add.progress} aria-valuemin={0} aria-valuemax={100} aria-valuenow={percent}><i style:width="{handover.share * 100}%"></i></div>
   {/if}
   {#if isOver}{#each handover.ledgers as ledger (ledger.id)}<ImportFindings {ledger} />{/each}{/if}
   {#if told.text}<p class="dim">{told.text}</p>{/if}
-  {#if isOver}{#each archivesOf(handover.ledgers, imports.archives) as a (a.name)}<p class="parts" class:dim={!a.missing.length} data-testid="parts">{partsText(a)}</p>{/each}{/if}
+  {#if isOver}{#each archivesOf(handover.ledgers, imports.archives) as a (a.name)}<p class={['parts', { dim: !a.missing.length }]} data-testid="parts">{partsText(a)}</p>{/each}{/if}
   {#if handover.missingRoom !== undefined}
     <h3>{w.add.room}</h3>
     <p>{w.add.roomText}</p>

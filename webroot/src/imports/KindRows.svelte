@@ -52,8 +52,8 @@
 
 <ul class="rows">
   {#each addParts(rows, records, without) as { name, text, isPart } (name)}
-    {@const isOut = without.includes(name)}
-    <li class:part={isPart}>
+    {const isOut = $derived(without.includes(name))}
+    <li class={{ part: isPart }}>
       <span>{kindName(name)} <span class="dim num">{isOut ? w.add.leftOutKind : text}</span></span>
       {#if isOut && id !== undefined}
         <button class="link" disabled={!!busy} aria-label="{w.add.readKind}: {kindName(name)}" onclick={() => run(name, kinds.readAgain(name, [id]))}>{w.add.readKind}</button>

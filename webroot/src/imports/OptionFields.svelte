@@ -15,8 +15,8 @@
 </script>
 
 {#each names as name (name)}
-  {@const value = values[name] ?? 'auto'}
-  {@const choices = CHOICES[name]}
+  {const value = $derived(values[name] ?? 'auto')}
+  {const choices = $derived(CHOICES[name])}
   <div>
     <label for="{uid}-{name}">{w.add.options.names[name]}</label>
     {#if choices}

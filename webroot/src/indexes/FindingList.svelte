@@ -18,10 +18,10 @@
 
 <ul class="rows" data-testid="findings">
   {#each findings as finding (`${finding.code} ${finding.index} ${finding.detail}`)}
-    {@const { index, fix, severity } = finding}
-    {@const Icon = ICONS[severity]}
-    {@const translated = s.messages[finding.code]?.(finding.figures)}
-    <li class="note" class:bad={severity === 'problem'} class:dim={severity === 'note'}>
+    {const { index, fix, severity } = $derived(finding)}
+    {const Icon = $derived(ICONS[severity])}
+    {const translated = $derived(s.messages[finding.code]?.(finding.figures))}
+    <li class={['note', { bad: severity === 'problem', dim: severity === 'note' }]}>
       <Icon size={20} strokeWidth={1.75} role="img" aria-label={s.severities[severity]} />
       <p>
         {#if index}<b>{index}</b><br />{/if}

@@ -40,11 +40,11 @@
             <span class="small dim">{s.types[index.type] ?? index.type}{index.role === 'required' ? '' : ` · ${s.roles[index.role]}`}</span>
             <p class="small dim" lang={purpose(index) ? undefined : 'en'}>{purpose(index) ?? index.purpose}</p>
           </th>
-          <td data-label={s.columns.size} class="num" class:unset={index.scans === null}>{index.scans === null ? '–' : bytes(index.bytes)}</td>
-          <td data-label={s.columns.scans} class="num" class:unset={index.scans === null}>{index.scans === null ? '–' : count(index.scans)}</td>
-          <td data-label={s.columns.bloat} class="num" class:unset={!index.bloat}>{index.bloat === null ? '–' : percentText(index.bloat * 100)}</td>
-          <td data-label={s.columns.backlog} class="num" class:unset={!index.backlog}>{index.backlog ? count(index.backlog) : '–'}</td>
-          <td data-label={s.columns.status} class:fault={FAULTS.includes(index.status)}>{s.statuses[index.status]}</td>
+          <td data-label={s.columns.size} class={['num', { unset: index.scans === null }]}>{index.scans === null ? '–' : bytes(index.bytes)}</td>
+          <td data-label={s.columns.scans} class={['num', { unset: index.scans === null }]}>{index.scans === null ? '–' : count(index.scans)}</td>
+          <td data-label={s.columns.bloat} class={['num', { unset: !index.bloat }]}>{index.bloat === null ? '–' : percentText(index.bloat * 100)}</td>
+          <td data-label={s.columns.backlog} class={['num', { unset: !index.backlog }]}>{index.backlog ? count(index.backlog) : '–'}</td>
+          <td data-label={s.columns.status} class={{ fault: FAULTS.includes(index.status) }}>{s.statuses[index.status]}</td>
           <td class="buttons">
             {#each actionsFor(index) as action (action)}
               <button class="link" aria-disabled={busy} aria-label="{s.actions[action]}: {index.name}" onclick={() => onfix(action, index.name)}>{s.actions[action]}</button>

@@ -30,7 +30,7 @@
   }
 </script>
 
-<div class="job" class:shown={job ?? running} data-testid="job">
+<div class={['job', { shown: job ?? running }]} data-testid="job">
   <div class="text">
     <p role="status">
       {#if job && isRunning}{s.running[job.action]}

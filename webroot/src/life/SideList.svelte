@@ -19,10 +19,10 @@
 
 <ol>
   {#each rows as r (r.key)}
-    <li class:now={r.isNow} class:dim={r.hue === undefined}>
+    <li class={{ now: r.isNow, dim: r.hue === undefined }}>
       <svelte:element this={r.href ? 'a' : 'span'} href={r.href}>
         {#if r.year}<em class="num dim">{r.year}</em>{/if}
-        <i class="dot" class:hatched={r.hue === undefined} style:--c={r.hue === undefined ? 'transparent' : `var(--town${r.hue})`}></i>
+        <i class={['dot', { hatched: r.hue === undefined }]} style:--c={r.hue === undefined ? 'transparent' : `var(--town${r.hue})`}></i>
         <span class="name">{r.text}</span>
         {#if r.number}<span class="small num dim">{r.number}</span>{/if}
       </svelte:element>

@@ -147,7 +147,7 @@
     {#if isShort}
       <div class="week">
         {#each stories as s (s.day)}
-          <a href={href('day', isoOf(s.day))} class:on={s.day === at} onpointerenter={() => !playing && (at = s.day)}>
+          <a href={href('day', isoOf(s.day))} class={{ on: s.day === at }} onpointerenter={() => !playing && (at = s.day)}>
             <span class="small num">{shortDayAndYear(s.day)}</span>
             <svg width={hoursWidth} height="34" viewBox="0 7 {hoursWidth} 34" aria-hidden="true"><Hours parts={s.parts} width={hoursWidth} home={life.towns[life.home(s.day)]?.name} ticks={false} /></svg>
           </a>

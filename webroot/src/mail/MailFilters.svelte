@@ -39,7 +39,7 @@
 
 <div class="filters" role="group" aria-label={w.mail.filters}>
   {#if labels.length || options.label}
-    <label class:listed={!isUnlisted}><span class="dim small">{w.mail.label}</span>
+    <label class={{ listed: !isUnlisted }}><span class="dim small">{w.mail.label}</span>
       <select class="input" value={options.label ?? ''} onchange={(e) => set('label', e.currentTarget.value)} data-testid="mail-label">
         <option value="">{w.mail.back}</option>
         {#each labels as { label, name, emails } (label)}<option value={label}>{name} ({count(emails)})</option>{/each}

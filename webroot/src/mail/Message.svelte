@@ -21,7 +21,7 @@
   {#if address}<a href={href('people', address)} title={address}><bdi>{name || address}</bdi></a>{:else}<bdi>{name}</bdi>{/if}
 {/snippet}
 
-<article class:open aria-label="{sender}, {time}" data-id={email.id} data-testid="message">
+<article class={{ open }} aria-label="{sender}, {time}" data-id={email.id} data-testid="message">
   <div class="head">
     <p class="from">
       {#if open && email.from.length}
@@ -37,7 +37,7 @@
   </div>
   {#if open}
     {#each ['to', 'cc', 'bcc'] as const as field (field)}
-      {@const shown = showsAll ? email[field] : email[field].slice(0, FEW_RECIPIENTS)}
+      {const shown = $derived(showsAll ? email[field] : email[field].slice(0, FEW_RECIPIENTS))}
       {#if shown.length}
         <p class="dim small recipients">
           {w.mail.recipients[field]}

@@ -17,7 +17,7 @@
 
 <div data-testid="mail-text">
   {#each blocks as block, i (i)}
-    {@const own = i === marked ? passage : undefined}
+    {const own = $derived(i === marked ? passage : undefined)}
     {#if !block.quoted}
       <LinkedText text={block.text} passage={own} />
     {:else if blocks.length > 1 && isLong(block.text)}

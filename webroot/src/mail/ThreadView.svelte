@@ -46,7 +46,7 @@
       <a class="button plain back" href={formatRoute(list)}><ArrowLeft size={18} strokeWidth={1.75} aria-hidden="true" />{list.options ? w.mail.backToList : w.mail.back}</a>
       {#if messages.length > 1}<button class="button plain" onclick={() => { const open = !allOpen; messages.forEach((email) => toggled.set(email.id, open)) }}>{allOpen ? w.mail.collapseAll : w.mail.expandAll}</button>{/if}
     </div>
-    <h1 class:visually-hidden={!thread} dir="auto" tabindex="-1" {@attach focus}>{thread ? (messages.find((email) => email.subject)?.subject ?? w.mail.noSubject) : w.pages.mail}</h1>
+    <h1 class={{ 'visually-hidden': !thread }} dir="auto" tabindex="-1" {@attach focus}>{thread ? (messages.find((email) => email.subject)?.subject ?? w.mail.noSubject) : w.pages.mail}</h1>
     <LoadState of={loaded} />
     {#if thread}
       <p class="facts dim">

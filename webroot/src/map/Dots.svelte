@@ -10,9 +10,9 @@
 
 <div>
   {#each dots as { id, name, description, position, staleAge } (id)}
-    {@const [x, y] = offsetIn(view, [position.lon, position.lat])}
-    {@const label = name && staleAge ? `${name}, ${staleAge}` : name}
-    <span class:other={name} class:stale={staleAge} style:translate="{x}px {y}px" role="img" aria-label={label ?? description ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
+    {const [x, y] = $derived(offsetIn(view, [position.lon, position.lat]))}
+    {const label = $derived(name && staleAge ? `${name}, ${staleAge}` : name)}
+    <span class={{ other: name, stale: staleAge }} style:translate="{x}px {y}px" role="img" aria-label={label ?? description ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
       {#if !staleAge}{#key position.time}<i></i>{/key}{/if}
       {#if name}<b class="small">{label}</b>{/if}
     </span>

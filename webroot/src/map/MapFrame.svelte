@@ -87,7 +87,7 @@
   })
 </script>
 
-<div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
+<div class="map" role="presentation" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
 {#if drawn && dots.length}<Dots {dots} view={drawn} />{/if}
 {#if drawn}{@render overlay?.(drawn)}{/if}
 {#if (!hasLoaded || retry) && online}<Loading />{/if}

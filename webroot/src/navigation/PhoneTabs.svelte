@@ -27,7 +27,7 @@
   {#if lake.summary?.sample}<a class="sample small" href="#/add" data-testid="sample-mark">{w.bar.sample}</a>{/if}
   {#if lake.isOwner}<AlertBadge strip />{/if}
   {#each tabs as [page, Icon] (page)}
-    {@const { name, href, isCurrent } = linkTo({ page })}
+    {const { name, href, isCurrent } = $derived(linkTo({ page }))}
     <a class="tab" {href} aria-current={isCurrent ? 'page' : undefined}><Icon size={22} strokeWidth={1.75} aria-hidden="true" />{page === 'add' ? w.bar.add : name}</a>
   {/each}
   <Menu name="more" prepare={availableTopics.refresh} isCurrent={!tabs.some(([page]) => linkTo({ page }).isCurrent)}>

@@ -111,7 +111,7 @@
       {/if}
       {#key invited}
         {#if invited}
-          {@const link = invitationLink(invited.invitation, location, isElsewhere(invited.account))}
+          {const link = $derived(invitationLink(invited.invitation, location, isElsewhere(invited.account)))}
           <div class="card" role="group" aria-label={s.link} tabindex="-1" {@attach (card) => card.focus()} data-testid="invitation">
             <p><b>{s.send(invited.account.name)}</b> {s.once}</p>
             <dl><CopyValue label={s.link} value={link.url} /></dl>
@@ -123,7 +123,7 @@
       {#if accounts.error}<p class="wrong" role="status">{w.settings.cluster.retrying(accounts.error)}</p>{/if}
       <ul class="rows">
         {#each accounts.latest ?? [] as account (account.id)}
-          {@const isDisabled = account.state === 'disabled'}
+          {const isDisabled = $derived(account.state === 'disabled')}
           <li data-testid="account">
             <p><b><bdi>{account.displayName ?? account.name}</bdi></b> {#if account.displayName}<span class="small dim">{w.accounts.signsInAs} <bdi>{account.name}</bdi></span>{/if}<br /><span class="dim">{describe(account)}</span></p>
             {#if account.state === 'deleting'}

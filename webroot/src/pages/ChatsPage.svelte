@@ -38,7 +38,7 @@
   })
 </script>
 
-<div class="chats" class:open={isOpen} data-idle={pages.isSettled && opened.isSettled}>
+<div class={['chats', { open: isOpen }]} data-idle={pages.isSettled && opened.isSettled}>
   <div class="page list" bind:this={list}><div><ConversationBrowser {pages} {filter} /></div></div>
   {#if isOpen}
     <div class="conversation" data-testid="conversation">

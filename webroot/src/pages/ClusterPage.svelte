@@ -39,7 +39,7 @@
     {#if status.problems.length}
       <ul aria-label={s.problems} data-testid="problems">
         {#each status.problems as problem (problem.message)}
-          {@const translated = s.messages[problem.code]?.(problem.subject, command)}
+          {const translated = $derived(s.messages[problem.code]?.(problem.subject, command))}
           <li class="note bad"><TriangleAlert size={20} strokeWidth={1.75} aria-hidden="true" /><span lang={translated ? undefined : 'en'}>{translated ?? problem.message}</span></li>
         {/each}
       </ul>

@@ -204,11 +204,11 @@
   {/if}
 {/snippet}
 
-<div class="with-map" class:wide={isAlone} class:docked={!!life} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && isComplete && (hasMap ? idle : !bounds)}>
+<div class={['with-map', { wide: isAlone, docked: !!life }]} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && isComplete && (hasMap ? idle : !bounds)}>
   <Sheet label={fullDay(day)} alone={isAlone}>
     <DayPager {day} hasKeys={!editor.panel} onopen={go} />
     {#if hasMap && !editor.panel}<ShareButton subject={{ from: isoOf(day), to: isoOf(day) }} label={w.sharing.share.day} look="icon" />{/if}
-    <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
+    <h1 class={{ dim: isLoading }} data-day={shown && isoOf(shown.day)}>{title}</h1>
     {#if hours !== 24 && parts.length && !isLoading}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{trip.name ?? w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
     {#if isPhone && !editor.panel}{@render hourRibbon(width - 40)}{/if}
@@ -222,7 +222,7 @@
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
       <DayValues {values} />
     {:else if shown && span}
-      {@const { start, zone } = span}
+      {const { start, zone } = $derived(span)}
       {#if shown.loose}
         <p class="dim">{w.day.onlyPoints(shown.loose.points)}</p>
       {:else if data.isComplete && !bounds && (life || lake.summary?.fixes)}
@@ -247,7 +247,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${hasMarkers} ${editor.focus?.id} ${selected && (acting?.from ?? entry?.entry.id)}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
+    {#if width && shown && hasMap}<div class={['map', { whole: !life }]}><MapView {scene} start={view} subject={bounds && `${shown.day} ${hasMarkers} ${editor.focus?.id} ${selected && (acting?.from ?? entry?.entry.id)}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
     {#if !isPhone && life}<DayDock {life} {day} width={Math.max(100, mapWidth - 48)} onopen={go} hours={hourRibbon} />{/if}
   </div>
 </div>

@@ -163,7 +163,7 @@
       }} />
       <ZoomButtons {map} />
       {#if width > 700}
-        {@const { lon, lat, zoom } = view ?? start}
+        {const { lon, lat, zoom } = $derived(view ?? start)}
         <div class="offer"><StreetsOffer at={[lon, lat]} {zoom} /></div>
       {/if}
     {:else if !list.error}<Loading />{/if}

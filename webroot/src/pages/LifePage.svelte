@@ -165,7 +165,7 @@
 </script>
 
 {#snippet strip(y: number)}
-  {@const [first, last] = [Math.max(life.first, startOfYear(y)), Math.min(life.last, startOfYear(y + 1) - 1)]}
+  {const [first, last] = $derived([Math.max(life.first, startOfYear(y)), Math.min(life.last, startOfYear(y + 1) - 1)])}
   <svg width="100%" height="20" viewBox="0 2 30 20" preserveAspectRatio="none" aria-hidden="true"><Ribbon {life} from={first} to={last} layout={lineLayout(first, last, 30)} /></svg>
 {/snippet}
 
@@ -182,7 +182,7 @@
     {#if !isOneYear}
       <div class="decade">
         {#each same as { year: y } (y)}
-          <button {@attach y === year && centre} class:on={y === year} aria-pressed={y === year} onclick={() => point(Math.max(life.first, Math.min(life.last, startOfYear(y) + Math.floor(yearColumn(at)))))}>
+          <button {@attach y === year && centre} class={{ on: y === year }} aria-pressed={y === year} onclick={() => point(Math.max(life.first, Math.min(life.last, startOfYear(y) + Math.floor(yearColumn(at)))))}>
             {@render strip(y)}<span class="num">’{String(y).slice(2)}</span>
           </button>
         {/each}
@@ -207,10 +207,10 @@
       {at} {period} town={pointed} onpoint={point} onpick={pick} onopen={open}>
       {#if byMonth}
         {#if !isPhone}{#each { length: 37 }, k}<text x={layout.left + (k + 0.5) * layout.px} y="12" text-anchor="middle">{weekdayLetters()[k % 7]}</text>{/each}{/if}
-        {#each monthNames() as m, k (k)}<text class:on={k === monthOf(at)} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{m}</text>{/each}
+        {#each monthNames() as m, k (k)}<text class={{ on: k === monthOf(at) }} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{m}</text>{/each}
       {:else}
         {#each monthAxis(layout.px) as m (m.name)}<text x={layout.left + m.x} y="12">{m.name}</text>{/each}
-        {#each same as { year: y }, k (y)}{#if labelled(y)}<text class="num" class:on={y === year} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{y}</text>{/if}{/each}
+        {#each same as { year: y }, k (y)}{#if labelled(y)}<text class={['num', { on: y === year }]} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{y}</text>{/if}{/each}
         {#if !period}<path class="hair" d="M{layout.left + (yearColumn(at) + 0.5) * layout.px} {layout.top - 4}V{ribbonHeight}" />{/if}
       {/if}
     </LifeRibbon>

@@ -51,7 +51,7 @@
         <h1>{w.pages.mail}</h1>
         <a class="button" href={formatRoute({ page: 'search', search: { kind: 'message' } })}><Search size={18} strokeWidth={1.75} aria-hidden="true" />{w.mail.search}</a>
       </div>
-      <div class:beside={hasLabels}>
+      <div class={{ beside: hasLabels }}>
         {#if hasLabels}<LabelList {groups} {options} />{/if}
         <div>
           <MailFilters {options} {groups} />

@@ -98,7 +98,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="page-map" class:whole={life === null} data-idle={idle && !!places.all}>
+<div class={['page-map', { whole: life === null }]} data-idle={idle && !!places.all}>
   <h1 class="visually-hidden">{w.pages.map}</h1>
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     {#if width && life !== undefined}
@@ -144,7 +144,7 @@
       <LifeRibbon {life} from={life.first} to={life.last} {layout} columns={life.last - life.first + 1} width={lineWidth} height={24} {period} label={w.map.period} onpick={pick} onopen={(d) => router.navigate({ page: 'day', id: isoOf(d) })} />
       <p class="years small dim num">
         {#each { length: yearOf(life.last) - yearOf(life.first) + 1 }, i}
-          {@const y = yearOf(life.first) + i}
+          {const y = $derived(yearOf(life.first) + i)}
           {#if i % every === 0}<span style:left="{Math.max(0, ((startOfYear(y) - life.first) / (life.last - life.first + 1)) * 100)}%">{isPhone ? `’${String(y).slice(2)}` : y}</span>{/if}
         {/each}
       </p>

@@ -107,7 +107,7 @@
   </section>
   <section>
     <h2 class="small dim">{s.chips}</h2>
-    <p class="row">{#each some as town, i (town.name)}<button class="chip" class:hover={i === 1} aria-pressed={i === 2}><Town name={town.name} hue={town.hue} /></button>{/each}</p>
+    <p class="row">{#each some as town, i (town.name)}<button class={['chip', { hover: i === 1 }]} aria-pressed={i === 2}><Town name={town.name} hue={town.hue} /></button>{/each}</p>
   </section>
   <section>
     <h2 class="small dim">{s.choices}</h2>

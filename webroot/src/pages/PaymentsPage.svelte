@@ -94,7 +94,7 @@
         </select>
       {/if}
       {#if range}
-        {@const name = monthYear(dayOf(range.from))}
+        {const name = $derived(monthYear(dayOf(range.from)))}
         <button class="chip on" aria-label={w.search.removeFilter(name)} onclick={clearMonth}>{name}<X size={16} strokeWidth={1.75} aria-hidden="true" /></button>
       {/if}
     </div>

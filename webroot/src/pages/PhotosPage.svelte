@@ -75,7 +75,7 @@
 <div class="photos" data-idle={view === 'albums' ? !!albums.value : !!view || !!gallery || !!problem}>
   <div class="head">
     <div class="title">
-      <h1 class:visually-hidden={selection.isActive} title={album?.title}>{#if album}<bdi>{album.title}</bdi>{:else}{w.pages.photos}{/if}</h1>
+      <h1 class={{ 'visually-hidden': selection.isActive }} title={album?.title}>{#if album}<bdi>{album.title}</bdi>{:else}{w.pages.photos}{/if}</h1>
       {#if selection.isActive}
         <SelectionBar {selection} />
       {:else if view === 'albums'}
@@ -87,7 +87,7 @@
     </div>
     <div class="filters">
       <nav aria-label={w.photos.views}>
-        {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
+        {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class={['chip', { on: isCurrent }]} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
       </nav>
       {#each chips as { name, without }, i (i)}
         <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}><bdi>{name}</bdi><X size={16} strokeWidth={1.75} aria-hidden="true" /></a>

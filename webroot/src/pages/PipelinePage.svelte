@@ -56,8 +56,8 @@
     <div class="columns">
       <div class="sections">
         {#each PATHS as [path, href] (path)}
-          {@const stages = status.stages.filter((stage) => stage.path === path)}
-          {@const shown = stages.find((stage) => stage.stage === selected[path])}
+          {const stages = $derived(status.stages.filter((stage) => stage.path === path))}
+          {const shown = $derived(stages.find((stage) => stage.stage === selected[path]))}
           <section data-testid={path}>
             <h2>{s.paths[path].name}<a class="link" {href}>{s.paths[path].link}</a></h2>
             <div>

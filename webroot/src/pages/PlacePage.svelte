@@ -136,7 +136,7 @@
       <ol class="years">
         {#each years as y (y.year)}
           <li><span class="num">{y.year}</span>
-            <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true" class:marked={y.days.length} onclick={(e) => openNearestDay(e, y.days)}><path d={y.days.map((d) => `M${yearColumn(d) + 0.5} 0v16`).join('')} stroke="var(--town{place.hue})" stroke-width="1.1" /></svg>
+            <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true" class={{ marked: y.days.length }} onclick={(e) => openNearestDay(e, y.days)}><path d={y.days.map((d) => `M${yearColumn(d) + 0.5} 0v16`).join('')} stroke="var(--town{place.hue})" stroke-width="1.1" /></svg>
             <span class="num">{count(y.visits)}</span></li>
         {/each}
       </ol>

@@ -205,7 +205,7 @@
     isQuestion={!!(question ?? response?.not_understood) || looksLikeQuestion(outcome?.text ?? '')}
   />
   {#if hasAnswer}
-    {@const Chevron = serverSearch.isUnfolded ? ChevronDown : ChevronRight}
+    {const Chevron = $derived(serverSearch.isUnfolded ? ChevronDown : ChevronRight)}
     <button class="button fold" aria-expanded={serverSearch.isUnfolded} onclick={() => (serverSearch.isUnfolded = !serverSearch.isUnfolded)} data-testid="word-search">
       <Chevron size={18} strokeWidth={1.75} aria-hidden="true" />{s.wordSearch(total)}
     </button>

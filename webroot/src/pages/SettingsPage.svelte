@@ -101,7 +101,7 @@
 
 <div class="page" data-idle={!!loaded && health.asked}>
   {#if group === 'general'}
-    <header class:unknown={!health.asked}>
+    <header class={{ unknown: !health.asked }}>
       <h1 class="large"><Rich text={amiss ? amiss.title : s.well} /></h1>
       <p class="lead dim">{lead}</p>
     </header>
@@ -169,7 +169,7 @@
           <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
         {/if}
         {#if lake.session && !lake.session.open}
-          {@const onchange = () => load().catch((e: unknown) => lake.report(e))}
+          {const onchange = $derived(() => load().catch((e: unknown) => lake.report(e)))}
           <PasswordSettings {onchange} />
           <SecondFactorSettings {onchange} />
         {/if}

@@ -88,7 +88,7 @@
 </div>
 
 {#if previewed}
-  {@const { id } = previewed}
+  {const { id } = $derived(previewed)}
   <PreviewDialog load={() => previewShare(id)} onclose={() => (previewed = undefined)} />
 {/if}
 <ConfirmDialog bind:open={isAsking} title={revoking ? s.list.revokeTitle(linkName(revoking)) : s.list.revoke} confirm={s.list.revoke} onconfirm={() => revoking && revoke(revoking)}>{s.list.revokeText}</ConfirmDialog>

@@ -139,7 +139,7 @@
   </div>
   <div class="ribbon" bind:clientWidth={width} aria-hidden="true">
     <svg {width} height={ROWS * ROW}>
-      <g class:gone={life}>{#each { length: ROWS }, k}<rect y={k * ROW + 5} width={k === ROWS - 1 ? width * 0.96 : width} height="14" />{/each}</g>
+      <g class={{ gone: life }}>{#each { length: ROWS }, k}<rect y={k * ROW + 5} width={k === ROWS - 1 ? width * 0.96 : width} height="14" />{/each}</g>
       {#if life && layout}<g class="colours"><Ribbon {life} from={life.first} to={life.last} {layout} /></g>{/if}
     </svg>
   </div>

@@ -69,7 +69,7 @@
 {#snippet axes()}
   {#if !isPhone}
     {#each monthAxis(layout.px) as m (m.name)}<text x={left + m.x} y="12">{m.name}</text>{/each}
-    {#each years as year, k (year)}{#if isLabelled(year)}<text class="num" class:on={shown && year === yearOf(at)} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{year}</text>{/if}{/each}
+    {#each years as year, k (year)}{#if isLabelled(year)}<text class={['num', { on: shown && year === yearOf(at) }]} x="0" y={layout.top + k * layout.row + layout.row / 2 + 4.5}>{year}</text>{/if}{/each}
   {/if}
 {/snippet}
 
@@ -81,7 +81,7 @@
     {#if isFilling}
       <h1 class="large"><Rich text={w.add.daysFound(found.all.length)} /></h1>
       {#if handover.isActive}
-        {@const percent = Math.floor(handover.share * 100)}
+        {const percent = $derived(Math.floor(handover.share * 100))}
         <div class="progress" role="progressbar" aria-label={w.add.progress} aria-valuemin={0} aria-valuemax={100} aria-valuenow={percent}><i style:width="{handover.share * 100}%"></i></div>
         <p role="status"><b>{['days', 'waiting', 'paused'].includes(handover.phase) ? told.title : told.about}</b> <span class="dim">{told.text}</span> <a class="link" href="#/add">{w.add.details}</a></p>
       {:else}

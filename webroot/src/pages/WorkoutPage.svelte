@@ -85,7 +85,7 @@
     {/if}
   </header>
   {#if workout}
-    <div class="pictures" class:mapped={bounds}>
+    <div class={['pictures', { mapped: bounds }]}>
       {#if bounds}
         <div class="route" bind:clientWidth={width} bind:clientHeight={height}>
           {#if width && height}<MapView {scene} start={viewOf(bounds, width, height, PADDING, 16)} subject={id} label={s.map} events={{ idle: (is) => (isMapIdle = is) }} />{/if}

@@ -91,7 +91,7 @@
     </div>
     <LifeRibbon {life} from={period.from} to={period.to} {layout} columns={37} width={layout.left + ribbonWidth} height={layout.top + 12 * 24} names {at} label={w.year.ribbon}
       onpoint={(d) => (at = d)} onopen={(d) => router.navigate({ page: 'day', id: isoOf(d) })}>
-      {#if !isPhone}{#each { length: 37 }, k}<text class:weekend={[0, 6].includes((k + locale.firstWeekday) % 7)} x={layout.left + (k + 0.5) * layout.px} y="12" text-anchor="middle">{weekdayLetters()[k % 7]}</text>{/each}{/if}
+      {#if !isPhone}{#each { length: 37 }, k}<text class={{ weekend: [0, 6].includes((k + locale.firstWeekday) % 7) }} x={layout.left + (k + 0.5) * layout.px} y="12" text-anchor="middle">{weekdayLetters()[k % 7]}</text>{/each}{/if}
       {#each monthNames() as m, k (k)}<text x="0" y={layout.top + k * 24 + 16.5}>{m}</text>{/each}
     </LifeRibbon>
 
@@ -130,7 +130,7 @@
         <p class="dim">{records && recordYears > 1 ? w.year.records(records, recordYears) : ' '}</p>
         <ul class="best">
           {#each best as b (b.kind)}
-            <li><a href={href('day', b.date)} class:record={b.isRecord}><span>{w.year[b.kind]} <span class="dim">{[b.town, dayMonth(b.day)].filter(Boolean).join(', ')}</span></span><b class="num">{b.kind === 'new_places' ? count(b.value) : distanceText(b.value)}</b></a></li>
+            <li><a href={href('day', b.date)} class={{ record: b.isRecord }}><span>{w.year[b.kind]} <span class="dim">{[b.town, dayMonth(b.day)].filter(Boolean).join(', ')}</span></span><b class="num">{b.kind === 'new_places' ? count(b.value) : distanceText(b.value)}</b></a></li>
           {/each}
           {#if weekends}<li><span>{w.year.weekends} <span class="dim">{life.towns[weekends.town]?.name}</span></span><b class="num">{count(weekends.weekends)}</b></li>{/if}
         </ul>

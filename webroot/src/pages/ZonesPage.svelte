@@ -162,7 +162,7 @@
 </div>
 
 {#if editor.question}
-  {@const { zone, action, links } = editor.question}
+  {const { zone, action, links } = $derived(editor.question)}
   <ConfirmDialog bind:open={isAsking} title={(action === 'delete' ? s.deleteTitle : s.turnOffTitle)(zoneName(zone, places.all))} confirm={action === 'delete' ? w.geofences.delete : s.turnOff} onconfirm={confirm}>
     {links ? s.reveals(links) : s.revealsLater}
   </ConfirmDialog>

@@ -20,12 +20,12 @@
   const isNew = $derived(lake.isEmpty)
 </script>
 
-<header class:new={isNew}>
+<header class={{ new: isNew }}>
   <a class="mark" href="#/{lake.startPage}" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
   {#if !isNew}
     <nav aria-label={w.bar.main}>
       {#each listEntries() as { name, routes } (name)}
-        {@const links = routes.map(linkTo)}
+        {const links = $derived(routes.map(linkTo))}
         {#if links.length > 1}
           <Menu {name} prepare={name === 'library' ? availableTopics.refresh : undefined} isCurrent={links.some((link) => link.isCurrent)}>
             {#snippet label()}{w.navigation.entries[name]}<ChevronDown size={14} aria-hidden="true" />{/snippet}
@@ -36,7 +36,7 @@
     </nav>
     {#if lake.summary?.sample}<a class="sample small" href="#/add" data-testid="sample-mark">{w.bar.sample}</a>{/if}
     <SearchField />
-    <a class="button add" href="#/add" aria-label={w.bar.addData} aria-current={router.route.page === 'add' ? 'page' : undefined} class:disabled={!lake.online}>
+    <a class={['button add', { disabled: !lake.online }]} href="#/add" aria-label={w.bar.addData} aria-current={router.route.page === 'add' ? 'page' : undefined}>
       <Plus size={18} strokeWidth={1.75} /><span>{w.bar.addData}</span>
       {#if imports.active.length}<i title={w.bar.running}></i>{/if}
     </a>

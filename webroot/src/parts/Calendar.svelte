@@ -50,8 +50,8 @@
   {#each weekdayLetters() as letter, i (i)}<span class="small dim">{letter}</span>{/each}
   {#each { length: weekColumn(first, locale.firstWeekday) }, i}<span data-i={i}></span>{/each}
   {#each { length }, i}
-    {@const d = first + i}
-    <button class="day" class:on={d === day} disabled={!has(d)} data-day={d} aria-label={fullDay(d)} aria-current={d === day ? 'date' : undefined}
+    {const d = $derived(first + i)}
+    <button class={['day', { on: d === day }]} disabled={!has(d)} data-day={d} aria-label={fullDay(d)} aria-current={d === day ? 'date' : undefined}
       style:--c={hue(d) === undefined ? 'transparent' : `var(--town${hue(d)})`} onclick={() => onpick(d)}>{i + 1}</button>
   {/each}
   {#if has(today())}<button class="button today" onclick={() => onpick(today())}>{w.periods.today}</button>{/if}

@@ -36,10 +36,10 @@
   }
 </script>
 
-<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={names.hide} title={names.hideHint} onclick={onhide} data-testid="hide-{subject}">
+<button type="button" class={['button plain', { icon: iconsOnly, tool: iconsOnly }]} disabled={busy} aria-label={names.hide} title={names.hideHint} onclick={onhide} data-testid="hide-{subject}">
   <EyeOff size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.hide}{/if}
 </button>
-<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={names.delete} title={isConversation ? names.delete : w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-{subject}">
+<button type="button" class={['button plain', { icon: iconsOnly, tool: iconsOnly }]} disabled={busy} aria-label={names.delete} title={isConversation ? names.delete : w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-{subject}">
   <Trash size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.delete}{/if}
 </button>
 {#if deleting}<DeleteItemDialog {...deleting} {isSelection} {isConversation} {contents} {ondone} {onselectall} onclose={() => (deleting = undefined)} />{/if}

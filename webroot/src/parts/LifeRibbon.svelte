@@ -127,7 +127,7 @@
   onpointerdown={down} onpointermove={move} onpointerup={up} onpointercancel={cancel} onkeydown={key} data-testid="ribbon"
 >
   {@render children?.()}
-  <g class:back={faint || !!shown || town !== undefined}><Ribbon {life} {from} {to} {layout} names={names && !shown && town === undefined} /></g>
+  <g class={{ back: faint || !!shown || town !== undefined }}><Ribbon {life} {from} {to} {layout} names={names && !shown && town === undefined} /></g>
   {#if town !== undefined}<Ribbon {life} {from} {to} {layout} {town} />{/if}
   {@render over?.()}
   {#if shown && shown.from <= shown.to}

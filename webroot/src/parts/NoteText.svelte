@@ -14,8 +14,8 @@
   {:else}
     <ul data-testid="checklist">
       {#each block as item, k (k)}
-        {@const Box = item.isDone ? SquareCheck : Square}
-        <li class:dim={item.isDone}><Box size={16} strokeWidth={1.75} role="img" aria-hidden="false" aria-label={item.isDone ? w.periods.done : w.periods.notDone} /><bdi>{item.text}</bdi></li>
+        {const Box = $derived(item.isDone ? SquareCheck : Square)}
+        <li class={{ dim: item.isDone }}><Box size={16} strokeWidth={1.75} role="img" aria-hidden="false" aria-label={item.isDone ? w.periods.done : w.periods.notDone} /><bdi>{item.text}</bdi></li>
       {/each}
     </ul>
   {/if}

@@ -16,9 +16,9 @@
 </script>
 
 <span>
-  <a class="button plain icon" class:off={!beforeHref} href={beforeHref} aria-disabled={!beforeHref} aria-label={before} title={before}><ChevronLeft size={20} strokeWidth={1.75} /></a>
+  <a class={['button plain icon', { off: !beforeHref }]} href={beforeHref} aria-disabled={!beforeHref} aria-label={before} title={before}><ChevronLeft size={20} strokeWidth={1.75} /></a>
   {@render children?.()}
-  <a class="button plain icon" class:off={!nextHref} href={nextHref} aria-disabled={!nextHref} aria-label={next} title={next}><ChevronRight size={20} strokeWidth={1.75} /></a>
+  <a class={['button plain icon', { off: !nextHref }]} href={nextHref} aria-disabled={!nextHref} aria-label={next} title={next}><ChevronRight size={20} strokeWidth={1.75} /></a>
 </span>
 
 <style>

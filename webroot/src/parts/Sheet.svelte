@@ -42,7 +42,7 @@
   }
 </script>
 
-<section class="story-side {height}" class:alone class:pulling={!!pulled} style:--pulled="{pulled}px" aria-label={label} data-testid="sheet">
+<section class={[`story-side ${height}`, { alone, pulling: !!pulled }]} style:--pulled="{pulled}px" aria-label={label} data-testid="sheet">
   <button class="grip" aria-label={w.day.sheet} onpointerdown={down} onpointermove={move} onpointerup={up} onkeydown={key}></button>
   <div class="inner">{@render children()}</div>
 </section>

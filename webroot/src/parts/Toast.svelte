@@ -19,10 +19,10 @@
   }
 </script>
 
-<div class="toast" class:error={isError} role={isError ? 'alert' : 'status'} onpointermove={onhold} onpointerleave={onrelease} onfocusin={onhold} onfocusout={onrelease}>
+<div class={['toast', { error: isError }]} role={isError ? 'alert' : 'status'} onpointermove={onhold} onpointerleave={onrelease} onfocusin={onhold} onfocusout={onrelease}>
   <span>{toast.text}</span>
   {#if toast.action}
-    {@const { label, run } = toast.action}
+    {const { label, run } = $derived(toast.action)}
     <button class="act" onclick={() => act(run)}>{label}</button>
   {/if}
   {#if isError}<button class="close" aria-label={w.settings.dismiss} title={w.settings.dismiss} onclick={onclose}><X size={18} strokeWidth={1.75} /></button>{/if}

@@ -17,11 +17,11 @@
 </script>
 
 {#snippet rows(month: string, sums: PaymentSum[])}
-  <tbody class:chosen={!!month && month === chosen} class:all={!month}>
+  <tbody class={{ chosen: !!month && month === chosen, all: !month }}>
     {#each sums as { currency, moneyIn, moneyOut }, i (currency)}
       <tr>
         {#if i === 0}<th scope="rowgroup" rowspan={sums.length}><a class="link" href={linkTo(month)} aria-current={month === chosen}>{month ? monthName(`${month}-01`) : s.allMonths}</a></th>{/if}
-        <td class:income={isIncome(moneyIn)}>{formatAmount(moneyIn, currency)}</td>
+        <td class={{ income: isIncome(moneyIn) }}>{formatAmount(moneyIn, currency)}</td>
         <td>{formatAmount(moneyOut, currency)}</td>
       </tr>
     {/each}

@@ -37,7 +37,7 @@
           <a href={linkTo(id)} aria-haspopup="dialog" data-testid="payment">
             <time class="dim num" datetime={bookedOn}>{shortDay(dayOf(bookedOn))}</time>
             <bdi class="cut">{counterparty || purpose || w.entries.untitled.payment}</bdi>
-            <span class="amount num" class:income={isIncome(amount)} class:pending={status === 'pending'}>{formatAmount(amount, currency)}</span>
+            <span class={['amount num', { income: isIncome(amount), pending: status === 'pending' }]}>{formatAmount(amount, currency)}</span>
             <bdi class="purpose cut small dim">{counterparty && purpose}</bdi>
             <span class="note cut small dim">
               {#if status === 'pending'}<span class="tag">{s.pending}</span>{/if}

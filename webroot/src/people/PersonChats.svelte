@@ -14,7 +14,7 @@
   <h2>{w.chats.withPerson}</h2>
   <LoadState of={pages} />
   {#if pages.value}
-    {@const { conversations, total } = pages.value}
+    {const { conversations, total } = $derived(pages.value)}
     {#if total}<ConversationList {conversations} />{:else}<p class="dim">{w.chats.noneWithPerson}</p>{/if}
     {#if conversations.length < total}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.chats.more}</button></p>{/if}
   {/if}

@@ -68,7 +68,7 @@
   </div>
   <div class="name">
     {#if person?.aliases.some(({ sources }) => sources.includes('photos'))}<Portrait id={person.id} size={72} />{/if}
-    <h1 class:visually-hidden={!person} tabindex="-1" {@attach focus}><bdi>{name}</bdi></h1>
+    <h1 class={{ 'visually-hidden': !person }} tabindex="-1" {@attach focus}><bdi>{name}</bdi></h1>
   </div>
   <LoadState of={loaded} />
   {#if person?.indexing}<p class="dim" role="status">{w.people.indexing}</p>{/if}

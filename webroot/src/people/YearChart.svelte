@@ -26,8 +26,8 @@
   <h2>{w.people.years}</h2>
   <div class="chart small num" {@attach showLatest}>
     {#each columns as { year, parts, total }, i (i)}
-      {@const label = `${year}: ${parts.map(({ kind, records }) => w.people.counts[kind]?.(records)).join(', ') || w.people.records(0)}`}
-      {@const isChosen = recordFilter().year === year}
+      {const label = $derived(`${year}: ${parts.map(({ kind, records }) => w.people.counts[kind]?.(records)).join(', ') || w.people.records(0)}`)}
+      {const isChosen = $derived(recordFilter().year === year)}
       <button disabled={!total} aria-pressed={isChosen} title={label} onclick={() => filterRecords({ year: isChosen ? '' : year }, !isChosen)}>
         {#if total}<span class="dim" aria-hidden="true">{count(total)}</span>{/if}
         {#each parts.toReversed() as { kind, records } (kind)}<i style:height="{(96 * records) / most}px" style:background={colourOf(kind)}></i>{/each}

@@ -16,7 +16,7 @@
 
 {#each viewer.faces as { name, left, top, width, height }, i (i)}
   {#if viewer.showsFaces || name === viewer.pointedName}
-    <div class:pointed={name === viewer.pointedName} class:low={top + height > 0.85} style:left="{100 * left}%" style:top="{100 * top}%" style:width="{100 * width}%" style:height="{100 * height}%" aria-hidden="true" data-testid="face">
+    <div class={{ pointed: name === viewer.pointedName, low: top + height > 0.85 }} style:left="{100 * left}%" style:top="{100 * top}%" style:width="{100 * width}%" style:height="{100 * height}%" aria-hidden="true" data-testid="face">
       <bdi class="small">{name}</bdi>
     </div>
   {/if}

@@ -133,21 +133,21 @@
 
 <div class="grid">
   <div class="scroller" bind:this={scroller} bind:clientHeight={height} {onscroll} data-testid="gallery" aria-busy={missing !== undefined}>
-    <div class="all" style:height="{layout.height}px" class:selecting={selection.isActive} bind:clientWidth={width}>
+    <div class={['all', { selecting: selection.isActive }]} style:height="{layout.height}px" bind:clientWidth={width}>
       {#each headings as section (section.key)}
-        {@const isSticky = section === current && !section.isShort}
-        <div class="month" class:current={isSticky} style:top="{isSticky ? 0 : section.top}px" style:left="{section.left}px" style:width="{section.left ? section.width : width}px">
+        {const isSticky = $derived(section === current && !section.isShort)}
+        <div class={['month', { current: isSticky }]} style:top="{isSticky ? 0 : section.top}px" style:left="{section.left}px" style:width="{section.left ? section.width : width}px">
           {#if selection.isActive}
-            {@const checked = isSelected(section)}
+            {const checked = $derived(isSelected(section))}
             <SelectMark label={w.photos.selectOne(monthTitle(section.key))} {checked} isTabStop onclick={() => selection.set(gallery, section.first, section.count, !checked)} />
           {/if}
           <h2>{monthTitle(section.key)} {#if !section.isShort}<span class="dim num">{w.photos.count(section.count)}</span>{/if}</h2>
         </div>
       {/each}
       {#each indexes as index (index)}
-        {@const box = boxOf(layout, index)}
-        {@const photo = gallery.at(index)}
-        <div class="cell" class:selected={selection.has(photo)} style:left="{box.left}px" style:top="{box.top}px" style:width="{box.width}px" style:height="{box.height}px">
+        {const box = $derived(boxOf(layout, index))}
+        {const photo = $derived(gallery.at(index))}
+        <div class={['cell', { selected: selection.has(photo) }]} style:left="{box.left}px" style:top="{box.top}px" style:width="{box.width}px" style:height="{box.height}px">
           {#if photo}
             <Tile {photo} data-index={index} aria-haspopup={!selection.isActive && 'dialog'} aria-pressed={selection.isActive ? selection.has(photo) : undefined}
               onclick={(e) => onclick(e, index)} onkeydown={(e) => onkeydown(e, index)} onsize={(...size) => gallery.reshape(index, ...size)} />

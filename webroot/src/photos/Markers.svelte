@@ -32,12 +32,12 @@
 
 <div class="markers" style:--size="{size}px" bind:clientWidth={width} bind:clientHeight={height}>
   {#each markers as marker, i (marker.photo.id)}
-    {@const [x, y] = offsetIn(view, marker.at)}
-    {@const [dx, dy] = covers[i]?.offset ?? [0, 0]}
-    {@const isInferred = marker.clusters.every((cluster) => !cluster.photo.at)}
+    {const [x, y] = $derived(offsetIn(view, marker.at))}
+    {const [dx, dy] = $derived(covers[i]?.offset ?? [0, 0])}
+    {const isInferred = $derived(marker.clusters.every((cluster) => !cluster.photo.at))}
     {#if Math.abs(x) < width / 2 && Math.abs(y) < height / 2}
-      <i class="stem" class:dashed={isInferred} style:translate="{x}px {y}px" style:rotate="{Math.atan2(dy, dx)}rad" style:width="{Math.hypot(dx, dy)}px"></i>
-      <div class="marker" class:inferred={isInferred} style:translate="{x + dx}px {y + dy}px" title={isInferred ? w.photos.inferred : undefined}>
+      <i class={['stem', { dashed: isInferred }]} style:translate="{x}px {y}px" style:rotate="{Math.atan2(dy, dx)}rad" style:width="{Math.hypot(dx, dy)}px"></i>
+      <div class={['marker', { inferred: isInferred }]} style:translate="{x + dx}px {y + dy}px" title={isInferred ? w.photos.inferred : undefined}>
         <Tile photo={marker.photo} label={marker.count > 1 ? w.photos.marker(marker.count, labelOf(marker.photo)) : labelOf(marker.photo)} data-testid="photo-marker" onclick={() => onopen(marker)}>
           {#if marker.count > 1}<b class="small num" aria-hidden="true">{count(marker.count)}</b>{/if}
         </Tile>

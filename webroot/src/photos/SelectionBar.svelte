@@ -53,7 +53,7 @@
   {#if photos.length}
     <FavouriteButton isMarked={areFavourites(photos)} onclick={toggle} />
     <button class="button plain icon tool" aria-label={w.photos.addToAlbum} title={w.photos.addToAlbum} onclick={() => (isFiling = true)}><FolderPlus size={20} strokeWidth={1.75} /></button>
-    <button class="button plain" class:icon={isPhone.current} class:tool={isPhone.current} disabled={!!progress} aria-label={w.photos.downloadSelected} onclick={download} data-testid="download-selection">
+    <button class={['button plain', { icon: isPhone.current, tool: isPhone.current }]} disabled={!!progress} aria-label={w.photos.downloadSelected} onclick={download} data-testid="download-selection">
       <Download size={isPhone.current ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !isPhone.current}{w.photos.downloadSelected}{/if}
     </button>
     <ItemActions ids={photos.map(({ id }) => id)} title={photos[0]?.title ?? ''} isSelection iconsOnly={isPhone.current} ondone={() => selection.clear()} />

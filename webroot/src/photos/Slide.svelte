@@ -60,7 +60,7 @@
     {#if image && index === viewer.index}<FaceMarks {image} />{/if}
   {/if}
   {#if reason}
-    <p class:over={url} data-testid="photo-problem"><ImageOff size={url ? 20 : 40} strokeWidth={1.5} aria-hidden="true" />{reason} {where && w.photos.wasAt(where)}</p>
+    <p class={{ over: url }} data-testid="photo-problem"><ImageOff size={url ? 20 : 40} strokeWidth={1.5} aria-hidden="true" />{reason} {where && w.photos.wasAt(where)}</p>
   {/if}
 {/if}
 

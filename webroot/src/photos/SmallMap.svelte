@@ -19,7 +19,7 @@
 
 <a href={formatRoute({ page: 'map', view: { lon, lat, zoom: 14 }, id: 'photos' })} aria-label={w.photos.onMap} title={w.photos.onMap} data-testid="small-map">
   <div inert {@attach draw}></div>
-  <i class:inferred={isInferred}></i>
+  <i class={{ inferred: isInferred }}></i>
 </a>
 
 <style>

@@ -158,7 +158,7 @@
 
 <svelte:document {onkeydown} />
 
-<div class="viewer" class:quiet={isQuiet} role="dialog" aria-modal="true" aria-label={w.photos.viewer} tabindex="-1" data-theme="dark" data-testid="viewer" bind:this={root} onpointermove={wake}>
+<div class={['viewer', { quiet: isQuiet }]} role="dialog" aria-modal="true" aria-label={w.photos.viewer} tabindex="-1" data-theme="dark" data-testid="viewer" bind:this={root} onpointermove={wake}>
   <header class="controls">
     <button class="button plain icon tool" aria-label={w.photos.close} title={w.photos.close} onclick={() => viewer.close()}><X size={20} strokeWidth={1.75} /></button>
     <p class="num" data-testid="photo-number">{list ? w.photos.number(viewer.index + 1, list.total) : ''}</p>
@@ -174,8 +174,8 @@
       <ItemActions ids={[photo.id]} title={photo.title ?? ''} ondone={continueAfter(viewer.index)} iconsOnly />
     {/if}
     {#if photo?.file}
-      {@const { id, bytes: size } = photo.file}
-      {@const label = w.photos.download(size ? bytes(size) : '')}
+      {const { id, bytes: size } = $derived(photo.file)}
+      {const label = $derived(w.photos.download(size ? bytes(size) : ''))}
       <button class="button plain icon tool" aria-label={label} title={label} data-testid="download" onclick={() => downloadFile(id).catch((e: unknown) => lake.report(e))}><Download size={20} strokeWidth={1.75} /></button>
     {/if}
   </header>

@@ -30,7 +30,7 @@
       <tr data-stage={stage.stage}>
         <th scope="row"><button class="link" aria-pressed={stage.stage === selected} onclick={() => onselect(stage.stage)}>{s.stages[stage.stage].name}</button></th>
         {#each METRICS as m (m)}
-          <td class="value num" class:dim={!stage.recent[m]} class:bad={m === 'rejects' && stage.recent.rejects > 0}>{valueText(m, stage.recent[m])}</td>
+          <td class={['value num', { dim: !stage.recent[m], bad: m === 'rejects' && stage.recent.rejects > 0 }]}>{valueText(m, stage.recent[m])}</td>
         {/each}
         <td class="trend" aria-hidden="true">
           <svg viewBox="0 0 {WIDTH} {HEIGHT}" preserveAspectRatio="none" height={HEIGHT}><path d={bars(stage.history, metric, axis, WIDTH, HEIGHT)} /></svg>

@@ -14,8 +14,8 @@
 </script>
 
 {#if first !== undefined && last !== undefined}
-  {@const length = spanText(usualLength(visits))}
-  {@const text = visits.length === 1 ? w.place.once(LINK_SLOT, length) : w.place.summary(visits.length, monthYear(first), usualWeekday(visits, zone), length, LINK_SLOT)}
-  {@const [before, after] = text.split(LINK_SLOT)}
+  {const length = $derived(spanText(usualLength(visits)))}
+  {const text = $derived(visits.length === 1 ? w.place.once(LINK_SLOT, length) : w.place.summary(visits.length, monthYear(first), usualWeekday(visits, zone), length, LINK_SLOT))}
+  {const [before, after] = $derived(text.split(LINK_SLOT))}
   {before}<a class="link" href={href('day', isoOf(last))}>{longDay(last)}</a>{after}
 {/if}

@@ -42,7 +42,7 @@
 </script>
 
 {#if status && (isOffer ? status.pending || (canOffer && !isDismissed) : !lacksMap)}
-  <div class:card={isOffer} data-testid="street-labels">
+  <div class={{ card: isOffer }} data-testid="street-labels">
     {#if status.problem}
       <p class="wrong" role="alert">{status.problem}</p>
       <button class="link" onclick={() => { show(allowStreetLookups(status?.allowed ? host : '')) }}>{s.retry}</button>

@@ -66,11 +66,11 @@
 
 <ul bind:clientWidth={width} style:height="{height}px" aria-busy={loadedRows !== rows} data-testid="photo-results">
   {#each rows as row, i (row.key)}
-    {@const { key, id = '', title, detail, snippet, isGuess } = row}
-    {@const box = boxes[i]}
-    {@const photo = photos[i]}
+    {const { key, id = '', title, detail, snippet, isGuess } = $derived(row)}
+    {const box = $derived(boxes[i])}
+    {const photo = $derived(photos[i])}
     {#if box && photo}
-      <li class:selected={key === serverSearch.selected} style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px" style:height="{box.height}px">
+      <li class={{ selected: key === serverSearch.selected }} style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px" style:height="{box.height}px">
         <Tile {photo} fileId={id} label="{title.text}, {detail}" title={[detail, snippet?.text].filter(Boolean).join('\n')} onloadcapture={(e) => measure(photo, e.target as HTMLImageElement)} onfocus={() => (serverSearch.selected = key)} onclick={() => open(id, i)}>
           {#if isGuess}<span class="guess" data-testid="guess">{w.search.photos.guess}</span>{/if}
         </Tile>

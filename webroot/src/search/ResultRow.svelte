@@ -26,20 +26,20 @@
   const detail = $derived([showKind && kindLabel(row.kind), row.detail, row.records && w.search.records(row.records)].filter(Boolean).join(' · '))
 </script>
 
-<li class:selected>
+<li class={{ selected }}>
   {#if ticks}<ResultTick {row} {ticks} />{/if}
   {#if row.kind === 'media' && row.id}
-    {@const { id } = row}
+    {const id = $derived(row.id)}
     <span class="photo"><Tile photo={{ id, title: row.title.text }} fileId={id} onclick={() => viewer.link(id)} /></span>
   {/if}
   <a class="result" {href} onfocus={onselect} onclick={onselect} data-testid="find">
     <span class="what">
       {#if row.hue !== undefined}<i class="dot" style:--c="var(--town{row.hue})"></i>{/if}<b><bdi><Highlight value={row.title} /></bdi></b>
-      <bdi class="dim" class:detail={!!row.id}>{detail}</bdi>
+      <bdi class={['dim', { detail: !!row.id }]}>{detail}</bdi>
       {#if row.foundIn}<bdi class="detail small" data-testid="found-in">{row.foundIn}</bdi>{/if}
     </span>
     <span class="why dim">
-      {#if row.reason}<span class:tag={!!row.snippet?.text}><Highlight value={row.reason} /></span>{/if}
+      {#if row.reason}<span class={{ tag: !!row.snippet?.text }}><Highlight value={row.reason} /></span>{/if}
       {#if row.snippet?.text}<bdi><Highlight value={row.snippet} /></bdi>{/if}
     </span>
   </a>

@@ -58,14 +58,14 @@
 <aside bind:this={root} aria-label={w.search.when} data-testid="when">
   <h2>{w.search.when} <span class="dim">{period ? periodLabel(period) : ''}</span></h2>
   {#each years as { year, days } (year)}
-    {@const whole = wholeYear(year)}
-    {@const label = w.search.whenYear(year, days.length, results[year] ?? 0)}
-    <button class="num" class:dim={!days.length} aria-pressed={isChosen(year)} aria-label={label} title={label} {onpointerdown} onclick={() => select(isChosen(year) ? undefined : whole)}>
+    {const whole = $derived(wholeYear(year))}
+    {const label = $derived(w.search.whenYear(year, days.length, results[year] ?? 0))}
+    <button class={['num', { dim: !days.length }]} aria-pressed={isChosen(year)} aria-label={label} title={label} {onpointerdown} onclick={() => select(isChosen(year) ? undefined : whole)}>
       <span>{year}</span>
       <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true">
         {#each paths(days) as { colour, path } (colour)}<path d={path} stroke={colour} stroke-width="1.6" />{/each}
         {#if period && period.from <= whole.to && period.to >= whole.from}
-          {@const left = yearColumn(Math.max(period.from, whole.from))}
+          {const left = $derived(yearColumn(Math.max(period.from, whole.from)))}
           <rect x={left} y="-3" width={yearColumn(Math.min(period.to, whole.to)) + 1 - left} height="22" />
         {/if}
       </svg>

@@ -28,7 +28,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class:active={ticks.isActive} data-testid="results-selection">
+<div class={{ active: ticks.isActive }} data-testid="results-selection">
   {#if ticks.isActive}
     <label><input type="checkbox" checked={ticks.isAll} onchange={(e) => ticks.setAll(e.currentTarget.checked)} {@attach focus} data-testid="select-all" />{w.selection.all}</label>
     <p class="dim num" role="status">{ticks.isAll ? '' : w.selection.ticked(count)}</p>

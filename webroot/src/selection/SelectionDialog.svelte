@@ -87,7 +87,7 @@
   <h2 id={titleId} bind:this={heading} tabindex="-1" autofocus dir="auto">{title}</h2>
   <div class="body" aria-busy={!isCurrent && !error}>
     {#if step === 'preview' || !selection}
-      {@const id = isCurrent && selection?.total ? selection.id : ''}
+      {const id = $derived(isCurrent && selection?.total ? selection.id : '')}
       {#if selection}<SelectionPreview {selection} bind:exceptKinds bind:partial bind:shared />{/if}
       {#if error}<p class="wrong" role="alert">{error}</p>{/if}
       <div class="actions four">
@@ -99,7 +99,7 @@
     {:else if step === 'export'}
       <SelectionExport id={selection.id} onback={() => show('preview')} />
     {:else if step === 'running'}
-      {@const { id } = selection}
+      {const { id } = $derived(selection)}
       <div class="progress" role="progressbar" aria-labelledby={titleId} aria-valuenow={percent} aria-valuemin="0" aria-valuemax="100"><i style:width="{percent}%"></i></div>
       <p class="dim">{s.continues}</p>
       <div class="actions">
@@ -107,7 +107,7 @@
         <button class="button" onclick={() => dialog?.close()}>{w.close}</button>
       </div>
     {:else}
-      {@const { id } = selection}
+      {const { id } = $derived(selection)}
       <SelectionDeletion {selection} {remaining} onconfirm={(choices) => run(id, 'delete', choices)} onback={() => (existing || remaining ? dialog?.close() : show('preview'))} />
     {/if}
   </div>

@@ -37,7 +37,7 @@
 
 <Section title={s.corrections} items={corrections} few={3} none={s.correctionsNone}>
   {#snippet row(c)}
-    {@const { text, days, place, quote, people = [] } = tell(c.correction, places, nameOf)}
+    {const { text, days, place, quote, people = [] } = $derived(tell(c.correction, places, nameOf))}
     <span>
       <Rich {text} />
       {#each people as id, i (id)}{i ? ', ' : ''}<PersonLink {id} />{/each}

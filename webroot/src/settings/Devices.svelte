@@ -46,7 +46,7 @@
 </script>
 
 {#snippet row(d: Device)}
-  {@const years = yearsOf(d)}
+  {const years = $derived(yearsOf(d))}
   <span class="what"><Smartphone size={20} strokeWidth={1.75} aria-hidden="true" /><span>{deviceName(d)} <span class="dim">{years ? s.withYou(years) : s.notWithYou}</span></span></span>
   {#if !years}<button class="link" disabled={busy === d.id} aria-label="{s.itWasMe}: {deviceName(d)}" onclick={() => carry(d)}>{s.itWasMe}</button>{/if}
 {/snippet}

@@ -39,7 +39,7 @@
 
 <Section title={w.settings.homes} items={life === undefined ? undefined : (life?.overview.homes ?? [])} none={w.settings.homesNone}>
   {#snippet row(home)}
-    {@const { name, hue } = life?.towns[home.town] ?? { name: '', hue: 0 }}
+    {const { name, hue } = $derived(life?.towns[home.town] ?? { name: '', hue: 0 })}
     <span data-testid="home"><Town {name} {hue} /> <span class="dim num">{formatPeriod(home)}</span></span>
     {#if home.lon !== undefined}
       <span class="edits">

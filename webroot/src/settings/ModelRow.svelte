@@ -61,7 +61,7 @@
       {#if failure}<p class="wrong">{failure}</p>{/if}
     </div>
     {#if download && phase === 'downloading'}
-      {@const { bytes, totalBytes, secondsLeft } = download}
+      {const { bytes, totalBytes, secondsLeft } = $derived(download)}
       <div class="progress" role="progressbar" aria-label={s.downloading} aria-valuemin={0} aria-valuemax={totalBytes} aria-valuenow={bytes}><i style:width="{(100 * bytes) / totalBytes}%"></i></div>
       <p class="small dim num">{s.progress(bytes, totalBytes)} {secondsLeft === undefined ? '' : w.add.left(secondsLeft)} {s.background}</p>
     {/if}

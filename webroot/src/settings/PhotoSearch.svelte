@@ -34,7 +34,7 @@
     {:else if status.state === 'off'}
       <p class="small">{status.model ? s.needsMeaning : lake.isOwner ? s.needsModel : s.needsAdministrator}</p>
     {:else}
-      <p class="small" class:wrong={isUnavailable}>{isUnavailable ? s.unavailable : s.disabled}</p>
+      <p class={['small', { wrong: isUnavailable }]}>{isUnavailable ? s.unavailable : s.disabled}</p>
     {/if}
   </div>
 </div>

@@ -30,9 +30,9 @@
 <SelectionList />
 <Section title={w.items.title} {items} few={Infinity} none={w.items.none}>
   {#snippet row(item)}
-    {@const kind = item.conversation ? w.items.conversation.kind : kindLabel(item.kind)}
-    {@const name = item.title || kind}
-    {@const action = item.deleted ? w.items.allow : w.items.restore}
+    {const kind = $derived(item.conversation ? w.items.conversation.kind : kindLabel(item.kind))}
+    {const name = $derived(item.title || kind)}
+    {const action = $derived(item.deleted ? w.items.allow : w.items.restore)}
     <span class="name" data-testid="removed-item"><bdi>{name}</bdi> <span class="dim">{[item.title && kind, item.time && dateTime(item.time), item.deleted && w.items.isDeleted, item.deleted && item.conversation && dateTime(item.removed)].filter(Boolean).join(' · ')}</span></span>
     <span class="links">
       <button class="link" aria-label="{action}: {name}" onclick={() => restore([item.id], item.deleted ? w.items.allowed : w.items.restored)} data-testid="restore-item">{action}</button>

@@ -32,8 +32,8 @@
 
 <Section title={w.pages.search}>
   {#if status.latest}
-    {@const { words, meaning } = status.latest}
-    {@const total = meaning.embedded + meaning.pending}
+    {const { words, meaning } = $derived(status.latest)}
+    {const total = $derived(meaning.embedded + meaning.pending)}
     <div class="line" data-testid="search-index">
       <div>
         <p>{s.index} <span class="dim">{words.pending ? s.indexing(words.indexed, words.pending) : s.indexed(words.indexed)}</span></p>
@@ -50,13 +50,13 @@
             <div class="progress" role="progressbar" aria-label={s.meaning} aria-valuemin={0} aria-valuemax={total} aria-valuenow={meaning.embedded}><i style:width="{(100 * meaning.embedded) / total}%"></i></div>
           {/if}
         {:else if meaning.state !== 'off'}
-          <p class="small" class:wrong={meaning.state === 'unavailable'}>{w.search.meaningStates[meaning.state]} {#if meaning.state === 'unavailable' && meaning.reason !== searchModels.latest?.problem}<span lang="en">{meaning.reason}</span>{/if}</p>
+          <p class={['small', { wrong: meaning.state === 'unavailable' }]}>{w.search.meaningStates[meaning.state]} {#if meaning.state === 'unavailable' && meaning.reason !== searchModels.latest?.problem}<span lang="en">{meaning.reason}</span>{/if}</p>
         {/if}
       </div>
       {#if meaning.state !== 'disabled'}<Switch name={s.meaning} hideName on={meaning.state !== 'off'} onswitch={turn} describedby={id} />{/if}
     </div>
   {:else}
-    <p class="line" class:wrong={!!status.error}>{status.error}</p>
+    <p class={['line', { wrong: !!status.error }]}>{status.error}</p>
   {/if}
   {#if lake.isOwner}<SearchModels onchange={() => status.reload()} />{/if}
   {#if status.latest}<PhotoSearch status={status.latest.photos} />{/if}

@@ -27,10 +27,10 @@
 
 <Section title={w.pages.documents}>
   {#if status.latest}
-    {@const { ocr, missingTools } = status.latest}
-    {@const isMissing = missingTools.includes('tesseract-ocr')}
-    {@const total = ocr.pagesDone + ocr.pagesLeft}
-    {@const chosen = ocr.languages.filter((code) => ocr.installedLanguages.includes(code))}
+    {const { ocr, missingTools } = $derived(status.latest)}
+    {const isMissing = $derived(missingTools.includes('tesseract-ocr'))}
+    {const total = $derived(ocr.pagesDone + ocr.pagesLeft)}
+    {const chosen = $derived(ocr.languages.filter((code) => ocr.installedLanguages.includes(code)))}
     <div class="line" bind:this={line} data-testid="ocr">
       <div>
         <p>{s.name} <span class="dim" {id}>{s.about}</span></p>
@@ -53,7 +53,7 @@
           <p id="{id}-languages">{s.languages}</p>
           <p class="actions">
             {#each ocr.installedLanguages as code (code)}
-              {@const next = chosen.includes(code) ? chosen.filter((other) => other !== code) : [...chosen, code]}
+              {const next = $derived(chosen.includes(code) ? chosen.filter((other) => other !== code) : [...chosen, code])}
               <button class="chip" aria-pressed={chosen.includes(code)} disabled={!next.length || next.length > MAX_LANGUAGES} onclick={() => save(ocr.enabled, next)}>{nameLanguage(code)}</button>
             {/each}
           </p>
@@ -62,7 +62,7 @@
       </div>
     {/if}
   {:else}
-    <p class="line" class:wrong={!!status.error}>{status.error}</p>
+    <p class={['line', { wrong: !!status.error }]}>{status.error}</p>
   {/if}
 </Section>
 

@@ -92,7 +92,7 @@
     <form onsubmit={add}>
       <input class="input" type="url" bind:value={url} placeholder="https://…" aria-label={s.address} aria-invalid={!!problem} required />
       <div role="group" aria-label={s.what}>
-        {#each EVENT_TYPES as t (t)}<button type="button" class="chip" class:on={types.includes(t)} aria-pressed={types.includes(t)} onclick={() => toggle(t)}>{s.types[t]}</button>{/each}
+        {#each EVENT_TYPES as t (t)}<button type="button" class={['chip', { on: types.includes(t) }]} aria-pressed={types.includes(t)} onclick={() => toggle(t)}>{s.types[t]}</button>{/each}
       </div>
       {#if wantsCrossings && geofences}<GeofenceFilter {geofences} bind:chosen />{/if}
       {#if wantsCrossings || types.includes('position')}<p class="dim">{s.notice}</p>{/if}

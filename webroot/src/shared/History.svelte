@@ -101,7 +101,7 @@
         <li style:--c="var({stop.stay ? colourOf(stop.stay) : '--edge'})">
           {#if stop.stay}<div class="stop"><h2>{stop.stay.town || w.atSea}</h2><span class="dim">{dayRange(dayOf(stop.days[0]?.date ?? ''), dayOf(stop.days.at(-1)?.date ?? ''))}</span></div>{/if}
           {#each stop.days as one (one.date)}
-            {@const isOpen = one === day}
+            {const isOpen = $derived(one === day)}
             <button class="day" aria-expanded={isOpen} data-testid="shared-day" onclick={() => choose(isOpen ? undefined : one.date)} {@attach (row) => void (isOpen && row.scrollIntoView({ block: 'nearest' }))}>
               <time class="dim num" datetime={one.date} title={fullDay(dayOf(one.date))}>{weekdayAndDay(dayOf(one.date))}</time>
               <span>{topicOf(one, stop, one === stop.days[0] || one === view.days.at(-1))}</span>

@@ -45,7 +45,7 @@
     {@render children()}
     <p class="dim small expiry">{w.shared.expires(dateTime(view.expires))}</p>
   </Sheet>
-  <div class="map-side" class:tall={sheet === 'title'} bind:clientWidth={width} bind:clientHeight={height}>
+  <div class={['map-side', { tall: sheet === 'title' }]} bind:clientWidth={width} bind:clientHeight={height}>
     {#if width && height}<MapFrame {...rest} bind:map start={start ?? WORLD} label={w.shared.map} events={{ ...events, idle: (is) => (idle = is) }} />{/if}
     <div class="tools">
       <button class="button icon" aria-label={w.map.nearer} title={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>

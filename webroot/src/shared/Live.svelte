@@ -58,10 +58,10 @@
 
 <Layout bind:map {view} {streets} {scene} {start} {dots} {notice} events={{ moved, simple: () => (isSimple = true) }} sheet="title">
   {#snippet tools()}
-    {#if position}<button class="button icon" class:primary={isFollowing} aria-label={s.follow} title={s.follow} aria-pressed={isFollowing} onclick={() => (isFollowing = !isFollowing)}><LocateFixed size={20} strokeWidth={1.75} /></button>{/if}
+    {#if position}<button class={['button icon', { primary: isFollowing }]} aria-label={s.follow} title={s.follow} aria-pressed={isFollowing} onclick={() => (isFollowing = !isFollowing)}><LocateFixed size={20} strokeWidth={1.75} /></button>{/if}
   {/snippet}
   <div role="status" data-testid="shared-position">
-    <p class:lead={position} class:dim={!position}>{position ? s.updated(ageText(age)) : s.noPosition}</p>
+    <p class={{ lead: position, dim: !position }}>{position ? s.updated(ageText(age)) : s.noPosition}</p>
   </div>
   {#if position}
     <p class="dim small"><span class="num">{position.lat.toFixed(5)}, {position.lon.toFixed(5)}</span>{position.accuracy ? ` · ${s.accuracy(distanceText(position.accuracy))}` : ''}</p>

@@ -11,7 +11,7 @@
   const shown = $derived(more ? photos.filter((_, i) => (i * COLUMNS) % photos.length < COLUMNS) : photos)
 </script>
 
-<ul class:strip={look === 'strip'} class:large={look === 'large'} aria-label={w.shared.photos}>
+<ul class={{ strip: look === 'strip', large: look === 'large' }} aria-label={w.shared.photos}>
   {#each shown as photo (photo.id)}
     <li><button aria-label={photoLabel(photo)} data-testid="shared-photo" onclick={() => onopen(photo)}><PhotoImage id={photo.id} {source} /></button>{#if more && photo === shown.at(-1)}<b class="small num" aria-hidden="true">+{more}</b>{/if}</li>
   {/each}

@@ -38,7 +38,7 @@
   })
 </script>
 
-<span class:whole {@attach whenVisible((is) => (isNear = is || !!url))}>
+<span class={{ whole }} {@attach whenVisible((is) => (isNear = is || !!url))}>
   {#if url}
     <img src={url} {alt} draggable="false" />
   {:else if hasFailed && alt}

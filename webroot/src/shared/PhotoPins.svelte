@@ -30,10 +30,10 @@
 
 <div style:--size="{SIZE}px">
   {#each groups as { first, count: n }, i (first.id)}
-    {@const [x, y] = offsetIn(view, positionOf(first))}
-    {@const [dx, dy] = covers[i]?.offset ?? [0, 0]}
+    {const [x, y] = $derived(offsetIn(view, positionOf(first)))}
+    {const [dx, dy] = $derived(covers[i]?.offset ?? [0, 0])}
     {#if 2 * Math.abs(x) < width && 2 * Math.abs(y) < height}
-      {@const label = w.shared.photo(takenText(first))}
+      {const label = $derived(w.shared.photo(takenText(first)))}
       <i style:transform="translate({x}px, {y}px) rotate({Math.atan2(dy, dx)}rad)" style:width="{Math.hypot(dx, dy)}px"></i>
       <button class="card" style:translate="{x + dx}px {y + dy}px" aria-label={n > 1 ? w.photos.marker(n, label) : label} data-testid="photo-pin" onclick={() => onopen(first)}>
         <PhotoImage id={first.id} {source} />

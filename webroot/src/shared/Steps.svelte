@@ -25,7 +25,7 @@
           <svg width="12" height="24" aria-hidden="true"><path d="M6 0v24" stroke="currentColor" stroke-width="2" stroke-dasharray={MODE_LINES[step.mode].dash?.map((d) => Math.max(1.5, d * 2.2)).join(' ')} /></svg>
           <span class="dim">{w.modes[step.mode]}, {distanceText(step.distance_m)}</span>
         {:else}
-          {@const name = nameOf(step)}
+          {const name = $derived(nameOf(step))}
           <i class="dot" style:--c="var({colourOf(step)})"></i>
           <span><strong>{name}</strong> {#if step.town && !name.includes(step.town)}<span class="dim small">{step.town}</span>{/if}</span>
         {/if}

@@ -43,7 +43,7 @@
     {:else if visit.problem === 'password' || visit.problem === 'wrong-password'}
       <PasswordForm {client} ondone={() => visit.check()} />
     {:else}
-      {@const { title, text } = s.problems[visit.problem]}
+      {const { title, text } = $derived(s.problems[visit.problem])}
       <div role="alert"><h1>{title}</h1></div>
       <p class="dim">{text}</p>
       {#if visit.problem === 'unavailable'}<p><button class="button" onclick={() => visit.check()}>{s.retry}</button></p>{/if}

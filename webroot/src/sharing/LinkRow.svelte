@@ -19,7 +19,7 @@
 
 <li data-testid="share-link">
   <div>
-    <p class:dim={share.expired}><b><bdi>{name}</bdi></b></p>
+    <p class={{ dim: share.expired }}><b><bdi>{name}</bdi></b></p>
     <p class="dim">{facts.join(' · ')}</p>
     <p class="dim">{(share.expired ? s.expired : s.expires)(dateTime(share.expires))} · {share.last_used ? s.used(ago(share.last_used, devices.now)) : s.unused}</p>
     {#if share.kind === 'album' && !share.album_name && !share.expired}<Trouble>{w.sharing.album.gone}</Trouble>{/if}

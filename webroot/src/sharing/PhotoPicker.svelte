@@ -46,7 +46,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <div class="grid" role="group" aria-label={s.label} bind:this={grid} {onkeydown} data-testid="photo-picker">
     {#each photos as { id, label }, i (id)}
-      <div class="photo" class:chosen={isChosen.has(id)} title={label}>
+      <div class={['photo', { chosen: isChosen.has(id) }]} title={label}>
         <Thumbnail fileId={id} />
         {#if i >= own.length}<span class="small badge" aria-hidden="true">{s.chat}</span>{/if}
         <SelectMark {label} checked={isChosen.has(id)} isTabStop={i === Math.min(focused, photos.length - 1)} onclick={() => toggle(id, i)} />

@@ -21,11 +21,11 @@
   <p class="small dim" {id}>{s.shown(places.filter((place) => !place.hidden).length, places.length)}</p>
   <ul>
     {#each places as place (place.id)}
-      {@const name = place.name || place.town || s.unnamed}
-      {@const notes = [place.town !== name && place.town, place.often_slept_at && s.oftenSlept, covered.includes(place.id) && s.covered]}
+      {const name = $derived(place.name || place.town || s.unnamed)}
+      {const notes = $derived([place.town !== name && place.town, place.often_slept_at && s.oftenSlept, covered.includes(place.id) && s.covered])}
       <li>
         <p>
-          <bdi class:dim={place.hidden}>{name}</bdi>
+          <bdi class={{ dim: place.hidden }}>{name}</bdi>
           <span class="small dim" id="{id}-{place.id}">{notes.filter(Boolean).join(' · ')}</span>
         </p>
         <Switch name={s.show(name)} hideName describedby="{id}-{place.id}" on={!draft.hides(place)} onswitch={(on) => draft.setHidden(place, !on)} />

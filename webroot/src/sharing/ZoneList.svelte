@@ -20,7 +20,7 @@
 {#if all.length}
   <ul class="rows">
     {#each all as zone (zone.id)}
-      {@const name = zoneName(zone, places.all)}
+      {const name = $derived(zoneName(zone, places.all))}
       <li data-testid="zone">
         <a href={href('zones', zone.id)}><bdi>{name}</bdi><span class="small dim">{zone.home ? `${s.home} · ` : ''}{zone.enabled ? s.radius(distanceText(zone.radius)) : s.off}</span></a>
         <Switch name={s.hide(name)} hideName on={zone.enabled} onswitch={() => onswitch(zone)} />

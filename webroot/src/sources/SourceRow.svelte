@@ -40,7 +40,7 @@
     <div class="tools">
       {#if source.state !== 'ended'}
         {#if connection}<a class="button plain" href={formatRoute(connection)} aria-label="{s.connect}: {name}">{s.connect}</a>{/if}
-        <a class="button" class:plain={!needsData(source)} href={formatRoute(findRefreshRoute(source))} aria-label="{action}: {name}">{action}</a>
+        <a class={['button', { plain: !needsData(source) }]} href={formatRoute(findRefreshRoute(source))} aria-label="{action}: {name}">{action}</a>
       {/if}
     </div>
   </div>

@@ -32,7 +32,7 @@
 
 <div bind:clientWidth={width}>
   {#if isLoaded && data.span}
-    {@const { start, zone } = data.span}
+    {const { start, zone } = $derived(data.span)}
     <p class="lead"><a class="link" href={href('day', isoOf(day))} data-testid="day-title">{title}</a></p>
     {#if parts.length && width}
       <svg {width} height="66" role="img" aria-label={w.day.ribbon}><Hours {parts} {width} home={lake.life?.towns[lake.life.home(day)]?.name} moment={here && Date.parse(here.time)} /></svg>

@@ -20,7 +20,7 @@
   {#each shown as trace (trace.id)}
     <li>
       <a class="link" href="#/traces/{trace.id}">{trace.name}</a>
-      <span class:failed={trace.reason === 'failed'}>{s.reasons[trace.reason]}</span>
+      <span class={{ failed: trace.reason === 'failed' }}>{s.reasons[trace.reason]}</span>
       <time class="dim num" datetime={trace.start}>{recentTime(trace.start)}</time>
       <span class="num duration">{millis(trace.millis)}</span>
     </li>

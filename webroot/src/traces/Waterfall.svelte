@@ -12,7 +12,7 @@
 
 <ol class="rows" aria-label={s.spans} data-testid="waterfall">
   {#each waterfall(trace.spans) as { span, depth, left, width } (span.id)}
-    <li class:failed={span.failed}>
+    <li class={{ failed: span.failed }}>
       <div class="name" style:--depth={depth}>
         {span.name}{#if span.failed}<b>{s.reasons.failed}</b>{/if}
         {#each Object.entries(span.attributes).filter(([key]) => key !== 'db.system.name') as [key, value] (key)}

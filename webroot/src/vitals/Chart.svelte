@@ -47,7 +47,7 @@
 </script>
 
 <p class="readout dim num" data-testid="readout">{readout}</p>
-<div class="plot" class:opens={points[pointed ?? -1]} role="img" aria-label={w.vitals.chart(name, summary)} bind:clientWidth={width} bind:clientHeight={height}>
+<div class={['plot', { opens: points[pointed ?? -1] }]} role="img" aria-label={w.vitals.chart(name, summary)} bind:clientWidth={width} bind:clientHeight={height}>
   <div {@attach draw}></div>
 </div>
 <details bind:open={hasTable}>
@@ -57,8 +57,8 @@
       <thead><tr class="dim small"><th scope="col">{w.vitals.by[shown.by]}</th><th scope="col">{shown.by === 'day' ? name : w.vitals.daily}</th><th scope="col">{w.vitals.notes}</th></tr></thead>
       <tbody>
         {#each shown.slots as date, i (date)}
-          {@const p = points[i]}
-          <tr class:dim={!p}>
+          {const p = $derived(points[i])}
+          <tr class={{ dim: !p }}>
             <th scope="row">{#if p}<a class="link" href={formatRoute(into(date))}>{slotName(shown.by, date)}</a>{:else}{slotName(shown.by, date)}{/if}</th>
             <td>{p ? valueText(series, p.value) : w.vitals.gap}</td>
             <td class="dim">{p ? detailText(series, p) : ''}</td>

@@ -16,10 +16,10 @@
   {#each cards as { kind, isLoaded, trend } (kind)}
     <li data-testid="trend-{kind}">
       <span class="small name"><i class="dot" style:--c="var({colourOf(kind)})"></i>{kindName(kind)}<span class="dim">{trend ? w.vitals.averageIn(trend.year) : ''}</span></span>
-      <b class="num" class:dim={!trend}>{trend?.value ?? (isLoaded ? w.vitals.gap : '')}</b>
+      <b class={['num', { dim: !trend }]}>{trend?.value ?? (isLoaded ? w.vitals.gap : '')}</b>
       <span class="small dim change">
         {#if trend?.change}
-          {@const Icon = ICONS[trend.change.direction]}
+          {const Icon = $derived(ICONS[trend.change.direction])}
           <Icon size={16} strokeWidth={1.75} aria-hidden="true" />{trend.change.text}
         {:else if trend}{w.vitals.noTrend}{/if}
       </span>

@@ -40,8 +40,8 @@
   <div class="records" data-testid="personal-records">
     <h3>{w.answers.personalRecords}</h3>
     {#each records as { by, loaded } (by)}
-      {@const answer = loaded.value?.answer}
-      {@const row = answer?.rows?.[0]}
+      {const answer = $derived(loaded.value?.answer)}
+      {const row = $derived(answer?.rows?.[0])}
       {#if answer && row?.value && 'start' in row}
         <p>{w.answers.longestBy[by]}: <a class="link" href={linkRecord(list, row)}>{formatAmount(answer, row.value)}</a> <span class="dim small">{shortDayAndYear(dayOf(row.date))}</span></p>
       {/if}
