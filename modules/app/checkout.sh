@@ -41,14 +41,28 @@ want_headless_browser() { # needs half the CPU time of the full Chromium, which 
   fi
 }
 
-use_node() { # Debian 12 has Node.js 18
-  [ "$(node --version 2>/dev/null | sed 's/^v\([0-9]*\).*/\1/')" -lt 20 ] || return 0
-  tools=$home/target/node
+use_node() { # Debian's Node.js is older, but can download the right one
+  [ "$(node --version 2>/dev/null | sed 's/^v\([0-9]*\).*/\1/')" -lt 26 ] || return 0
+  tools=$home/target/node-26
   [ -x "$tools/node_modules/node/bin/node" ] || {
-    say "the installed Node.js is older than 20; downloading a newer one with npm"
-    npm install --silent --no-audit --no-fund --prefix "$tools" node@22 >&2 || die "npm could not download Node.js 22"
+    say "the installed Node.js is older than 26; downloading that version with npm"
+    npm install --silent --no-audit --no-fund --prefix "$tools" node@26 >&2 || die "npm could not download Node.js 26"
   }
   PATH=$tools/node_modules/node/bin:$PATH
+  export PATH
+}
+
+use_maven() { # so can Debian's Maven
+  case "$(mvn -B --version 2>/dev/null)" in *"Apache Maven 3."[0-9].*) ;; *) return 0 ;; esac
+  release=3.10.3
+  [ -f "$home/target/apache-maven-$release/.finished" ] || {
+    say "the installed Maven is older than 3.10; downloading Maven $release"
+    (cd "$home/target" && maven -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack -Dmdep.overWriteReleases \
+      -Dartifact="org.apache.maven:apache-maven:$release:tar.gz:bin" -DoutputDirectory=. -DmarkersDirectory=.) >&2 \
+      || die "Maven could not download Maven $release"
+    touch "$home/target/apache-maven-$release/.finished"
+  }
+  PATH=$home/target/apache-maven-$release/bin:$PATH
   export PATH
 }
 
@@ -64,6 +78,7 @@ use_build_tools() { # installs them, and everything else that is wanted
   case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in *-XX:+Use*GC*) ;; *) MAVEN_OPTS="-XX:+UseSerialGC $MAVEN_OPTS" ;; esac
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:MetaspaceSize=200m -XX:InitialRAMPercentage=4 \
 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages $MAVEN_OPTS"
+  use_maven
 }
 
 maven() {

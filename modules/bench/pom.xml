@@ -94,7 +94,7 @@
     <dependency>
       <groupId>com.googlecode.ez-vcard</groupId>
       <artifactId>ez-vcard</artifactId>
-      <version>0.12.1</version>
+      <version>0.12.2</version>
     </dependency>
     <dependency>
       <groupId>net.sf.biweekly</groupId>
@@ -103,7 +103,7 @@
     <dependency>
       <groupId>com.garmin</groupId>
       <artifactId>fit</artifactId>
-      <version>21.158.0</version>
+      <version>21.212.0</version>
     </dependency>
     <dependency>
       <groupId>net.sf.marineapi</groupId>

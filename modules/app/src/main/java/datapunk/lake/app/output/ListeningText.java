@@ -2,6 +2,7 @@ package datapunk.lake.app.output;
 
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,7 +30,7 @@ public final class ListeningText {
         addList(lines, listening, "artists", "Artists");
         addList(lines, listening, "tracks", "Tracks");
         addList(lines, listening, "shows", "Podcasts and audiobooks");
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static void addList(List<String> lines, JsonObject listening, String list, String heading) {

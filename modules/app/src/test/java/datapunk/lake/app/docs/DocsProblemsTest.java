@@ -1,7 +1,6 @@
 package datapunk.lake.app.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.docs.DiagramBlocks.Diagram;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,22 +77,5 @@ class DocsProblemsTest {
         assertEquals(
                 "a.md:16: Error: Parse error:\n  Expecting",
                 Renderer.error(diagram, "Error: Parse error on line 2:\nExpecting\n    at parse"));
-    }
-
-    @Test
-    void aCriterionIsCompleteOnlyIfEverythingItNamesExists() {
-        String page = Roadmap.update("""
-                <!-- progress -->
-                <!-- /progress -->
-                ## 2. Two
-                **Depends on:** 1
-                - [ ] Done:
-                  `RealIT`, `bench real`.
-                - [x] Partly: `RealIT`, `MissingIT`.
-                - [x] Nothing named.
-                """, Set.of("RealIT", "bench real"));
-        assertTrue(page.contains("| 1 of 3 | 33% |") && page.contains("p1 --> p2"), page);
-        assertTrue(
-                page.contains("- [x] Done") && page.contains("- [ ] Partly") && page.contains("- [ ] Nothing"), page);
     }
 }

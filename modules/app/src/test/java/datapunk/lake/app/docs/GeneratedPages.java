@@ -27,7 +27,6 @@ final class GeneratedPages {
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages("datapunk.lake");
-        String roadmap = Files.readString(DOCS.resolve("development/roadmap.md"));
         return Map.of(
                 "modules/app/help.txt", ReferencePages.help(new CommandLine(new LakeCommand())),
                 "docs/reference/commands.md", ReferencePages.commands(),
@@ -38,8 +37,7 @@ final class GeneratedPages {
                 "docs/development/modules.md", StructurePages.modules(),
                 "docs/development/bus.md", StructurePages.bus(classes),
                 "docs/development/pipeline.md", StructurePages.pipeline(classes),
-                "docs/development/schema.md", SchemaPage.fromNewDatabase(),
-                "docs/development/roadmap.md", Roadmap.update(roadmap, Roadmap.evidence()));
+                "docs/development/schema.md", SchemaPage.fromNewDatabase());
     }
 
     /** What {@code ./lake bench formats --record} measured: format, records per second, ratio. */

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -65,6 +66,8 @@ final class Renderer {
             for (int i = 0; i < diagrams.size(); i++) {
                 String svg = Files.readString(work.resolve("out-" + (i + 1) + ".svg"));
                 svg = svg.replaceFirst("<svg [^>]*>", "$0" + BACKGROUND);
+                // Mermaid would confine these rules to the elements inside the image.
+                svg = svg.replace("</svg>", "<style>" + Files.readString(tool.resolve("theme.css")) + "</style></svg>");
                 Files.writeString(root.resolve(diagrams.get(i).image()), svg + stamp(diagrams.get(i)));
                 progress.accept("Rendered " + diagrams.get(i).image());
             }
@@ -76,7 +79,7 @@ final class Renderer {
         }
         List<String> errors = new ArrayList<>(render(diagrams.subList(0, diagrams.size() / 2), progress));
         errors.addAll(render(diagrams.subList(diagrams.size() / 2, diagrams.size()), progress));
-        return errors;
+        return Collections.unmodifiableList(errors);
     }
 
     private Shell.Result mermaidCli(List<Diagram> diagrams, Path work) throws IOException {
@@ -95,7 +98,7 @@ final class Renderer {
                 "--input=" + Files.writeString(work.resolve("in.md"), blocks),
                 "--output=" + work.resolve("out.md"),
                 "--configFile=" + tool.resolve("mermaid.json"),
-                "--cssFile=" + tool.resolve("theme.css"),
+                "--no-font-embed",
                 "--puppeteerConfigFile=" + Files.writeString(work.resolve("browser.json"), browser.encode()));
     }
 

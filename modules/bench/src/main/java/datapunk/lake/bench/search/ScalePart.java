@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -119,7 +120,9 @@ public final class ScalePart {
             }
             run.progress("searching");
             // The code that all modes share needs some hundred requests until it is compiled.
-            for (String query : Stream.concat(warmUp.stream(), warmUp.stream()).toList()) {
+            for (String query : Collections.nCopies(2, warmUp).stream()
+                    .flatMap(List::stream)
+                    .toList()) {
                 client.firstPage(query, "words");
             }
             for (String mode : List.of("words", "meaning", "hybrid")) {

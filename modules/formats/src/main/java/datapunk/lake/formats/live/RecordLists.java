@@ -8,6 +8,7 @@ import datapunk.lake.model.live.App;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -110,7 +111,7 @@ final class RecordLists {
             return Set.of();
         }
         lists.removeAll(CONNECT_HEADER);
-        return lists;
+        return Collections.unmodifiableSet(lists);
     }
 
     private static void readRecord(App app, String list, JsonTree record, Elements elements) {

@@ -4,6 +4,7 @@ import datapunk.lake.formats.ContentHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,7 +69,7 @@ public record SqliteHead(String schema, boolean isComplete) {
             int cell = first.getChar(at);
             pages.add(cell + Integer.BYTES <= size ? (long) first.getInt(cell) : 0L);
         }
-        return pages;
+        return Collections.unmodifiableList(pages);
     }
 
     /** Whether it has a table of this name. A row of the schema starts with the type and twice the name. */

@@ -96,7 +96,7 @@ public final class CrossingDetector {
                     crossings.add(new Crossing(id, true));
                 }
             });
-            return crossings;
+            return Collections.unmodifiableList(crossings);
         }
     }
 

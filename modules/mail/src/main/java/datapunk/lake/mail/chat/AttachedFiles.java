@@ -8,6 +8,7 @@ import datapunk.lake.pg.Queries;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class AttachedFiles {
                     .forEach((one, row) -> fields.put(
                             one, JsonObject.of("document", StoredEmail.idOf(row).text())));
         }
-        return fields;
+        return Collections.unmodifiableMap(fields);
     }
 
     /** Where several files have the name, the size must decide. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class LogReader {
         files.sort(Comparator.comparingInt((Path file) -> file.toString().length())
                 .thenComparing(Path::toString)
                 .reversed());
-        return files;
+        return Collections.unmodifiableList(files);
     }
 
     private void read(FileChannel channel, Consumer<LogEntry> entries) throws IOException {

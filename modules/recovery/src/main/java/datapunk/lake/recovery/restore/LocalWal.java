@@ -8,6 +8,7 @@ import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ public record LocalWal(Path folder, OptionalLong checkpoint) {
                     .filter(parts -> parts.length == 2)
                     .forEach(parts -> values.put(parts[0], parts[1].strip()));
         }
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     /** Whether a replay that ran out of WAL at this position has every commit up to the present. */

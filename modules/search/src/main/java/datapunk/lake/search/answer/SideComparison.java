@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +165,7 @@ final class SideComparison {
                         Optional.of(sum)));
             }
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     private static Stream<Amount> listAmounts(HistoryAnswer side) {

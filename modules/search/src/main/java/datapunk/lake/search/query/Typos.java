@@ -5,6 +5,7 @@ import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.text.Language;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,7 +45,7 @@ final class Typos {
                 kept.add(other);
             }
         }
-        return kept;
+        return Collections.unmodifiableList(kept);
     }
 
     /** Whether a German record has a word. */

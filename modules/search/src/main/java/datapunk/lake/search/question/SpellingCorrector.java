@@ -2,6 +2,7 @@ package datapunk.lake.search.question;
 
 import datapunk.lake.embedding.EnglishWords;
 import datapunk.lake.search.text.Tokens;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -36,9 +37,10 @@ final class SpellingCorrector {
         if (word.length() < MIN_LENGTH || !word.chars().allMatch(Character::isLetter) || isRealWord(word)) {
             return Set.of();
         }
-        return Stream.concat(vocabulary.listWords().stream(), names.listSimilarWords(word).stream())
+        Set<String> candidates = Stream.concat(vocabulary.listWords().stream(), names.listSimilarWords(word).stream())
                 .filter(candidate -> isTypoOf(word, candidate))
                 .collect(Collectors.toCollection(TreeSet::new));
+        return Collections.unmodifiableSet(candidates);
     }
 
     private boolean isRealWord(String word) {

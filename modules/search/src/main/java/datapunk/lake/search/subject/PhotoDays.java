@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,6 @@ final class PhotoDays {
                         .withPhotoDays(Set.of(day)));
             }
         }
-        return facts;
+        return Collections.unmodifiableList(facts);
     }
 }

@@ -8,6 +8,7 @@ import datapunk.lake.shards.step.StepName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,7 +88,7 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
                             + toMegabytes(target.freeBytes()) + " free."));
         }
         target.residence().flatMap(this::findConflict).ifPresent(blockers::add);
-        return blockers;
+        return Collections.unmodifiableList(blockers);
     }
 
     /** What stands in the way on the source. */

@@ -6,6 +6,7 @@ import datapunk.lake.timeline.route.Waypoints;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,7 @@ final class ReportedRoutes {
                     move.start() + Math.round((move.end() - move.start()) * travelled / (line.metres() + line.steps()));
             points.set(step + 1, points.get(step + 1).at(time));
         }
-        return points;
+        return Collections.unmodifiableList(points);
     }
 
     private @Nullable Waypoint position(long time, List<Waypoint> reported, List<Stay> beside) {

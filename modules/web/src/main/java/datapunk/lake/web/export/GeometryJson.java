@@ -31,21 +31,28 @@ public final class GeometryJson {
 
     private static void writeCoordinates(JsonGenerator out, Geometry geometry) throws IOException {
         out.writeStartArray();
-        if (geometry instanceof GeometryCollection) {
-            for (int i = 0; i < geometry.getNumGeometries(); i++) {
-                writeCoordinates(out, geometry.getGeometryN(i));
+        switch (geometry) {
+            case GeometryCollection _ -> {
+                for (int i = 0; i < geometry.getNumGeometries(); i++) {
+                    writeCoordinates(out, geometry.getGeometryN(i));
+                }
             }
-        } else if (geometry instanceof Polygon polygon && !polygon.isEmpty()) {
-            writeCoordinates(out, polygon.getExteriorRing());
-            for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
-                writeCoordinates(out, polygon.getInteriorRingN(i));
+            case Polygon polygon
+            when !polygon.isEmpty() -> {
+                writeCoordinates(out, polygon.getExteriorRing());
+                for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
+                    writeCoordinates(out, polygon.getInteriorRingN(i));
+                }
             }
-        } else if (geometry instanceof Point point && !point.isEmpty()) {
-            out.writeNumber(point.getX());
-            out.writeNumber(point.getY());
-        } else {
-            for (Coordinate position : geometry.getCoordinates()) {
-                out.writeArray(new double[] {position.x, position.y}, 0, 2);
+            case Point point
+            when !point.isEmpty() -> {
+                out.writeNumber(point.getX());
+                out.writeNumber(point.getY());
+            }
+            default -> {
+                for (Coordinate position : geometry.getCoordinates()) {
+                    out.writeArray(new double[] {position.x, position.y}, 0, 2);
+                }
             }
         }
         out.writeEndArray();

@@ -6,6 +6,7 @@ import datapunk.lake.web.request.Params;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** A tile of Web Mercator: its zoom, its column from the west and its row from the north. */
@@ -40,7 +41,7 @@ record TileAddress(int z, int x, int y) {
                 tiles.add(new TileAddress(z, (first.x + i) % (1 << z), y));
             }
         }
-        return tiles;
+        return Collections.unmodifiableList(tiles);
     }
 
     /** Whether this tile intersects a box, or is at most {@code margin} tiles from one that does. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class GeofenceText {
         if (shown < count) {
             lines.add("For older visits, use --offset " + shown + ".");
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static List<String> tabulateYears(JsonArray months) {

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -159,7 +160,7 @@ record IndexText(int width) {
                     String.format(Locale.ROOT, "%,.1f ms", millis / Math.max(1, calls)),
                     group.getString("command") + ": " + tables));
         });
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** The commands that resolve findings. */

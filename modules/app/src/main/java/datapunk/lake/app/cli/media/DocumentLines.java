@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -38,7 +39,7 @@ final class DocumentLines {
         if (page.getString("next") != null) {
             lines.add("For the next page, add: --after=" + page.getString("next"));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     static List<String> describeEdit(JsonObject edit) {

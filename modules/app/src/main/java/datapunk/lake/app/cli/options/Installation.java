@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public record Installation(Path home, Optional<Path> standaloneJar, Path java, M
             notices.add("Using " + data + ", because the data folder is relative to the working directory. To use the"
                     + " lake beside the jar, set LAKE_DATA=" + CommandName.quoted(besideJar));
         }
-        return notices;
+        return Collections.unmodifiableList(notices);
     }
 
     private boolean isSet(String variable) {

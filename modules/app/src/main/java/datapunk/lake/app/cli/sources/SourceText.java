@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,7 +47,7 @@ final class SourceText {
                                 + " new data.");
         lines.addAll(TextFormat.table(rows));
         lines.add("For the gaps of a source, run: " + CommandName.with("sources show ID"));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     static List<String> describe(JsonObject source) {

@@ -4,6 +4,7 @@ import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class NodeHeap {
             size += pieces.getLast().size();
             DamageException.require(size <= MapiValue.MAX_BYTES, "a table exceeds the limit of 16 MiB");
         }
-        return pieces;
+        return Collections.unmodifiableList(pieces);
     }
 
     /** Reads the records of the B-tree with this header. */
