@@ -6,6 +6,7 @@ import { createServer } from 'node:http'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import Provider from 'oidc-provider'
+import { createMemoryAdapter } from 'oidc-provider/lib/adapters/memory_adapter.js'
 
 const [port, clientSecret, ...redirectUris] = process.argv.slice(2)
 /** Like Authentik's, the issuer has a path that ends in a slash. */
@@ -23,6 +24,9 @@ const FAULTS = {
 
 const createKey = () => ({ kid: randomUUID(), privateKey: generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey })
 
+/** One store for all providers, so that sessions outlast a change of keys. */
+const adapter = createMemoryAdapter(0)
+
 let key = createKey()
 let retiredKey = key
 let fault = 'none'
@@ -30,6 +34,7 @@ let provider = createProvider()
 
 function createProvider() {
   const created = new Provider(ISSUER, {
+    adapter,
     clients: [{ client_id: 'lake', client_secret: clientSecret, redirect_uris: redirectUris }],
     jwks: { keys: [{ ...key.privateKey.export({ format: 'jwk' }), kid: key.kid }] },
     cookies: { keys: ['only for tests'] },
