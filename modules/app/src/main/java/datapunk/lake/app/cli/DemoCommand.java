@@ -105,6 +105,7 @@ final class DemoCommand implements Callable<Integer> {
         out.say("");
         out.say("Questions to try, in the search box or with " + CommandName.typed() + " search \"QUESTION\":");
         client.suggestQuestions().forEach(question -> out.say("  " + question));
+        out.say("After an import, search needs some seconds before it can answer them.");
     }
 
     /** The import of the sample, if it is in the lake already. */
