@@ -3,6 +3,7 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.imports.ImportRun;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.Terminal;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -102,9 +104,16 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private static void suggestQuestions(LakeClient client, Terminal out) {
+        List<String> questions;
+        try {
+            questions = client.suggestQuestions();
+        } catch (LakeClientException e) { // The sample is imported, so the server must keep running.
+            out.say("Cannot suggest questions yet. " + e.getMessage());
+            return;
+        }
         out.say("");
         out.say("Questions to try, in the search box or with " + CommandName.typed() + " search \"QUESTION\":");
-        client.suggestQuestions().forEach(question -> out.say("  " + question));
+        questions.forEach(question -> out.say("  " + question));
         out.say("After an import, search needs some seconds before it can answer them.");
     }
 
