@@ -106,7 +106,7 @@ package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its depend
   [ ! -t 2 ] || printf '\r\033[K' >&2
   trap - INT TERM
   wait "$maven" || {
-    # In Maven 3.9, threads that wait too long for each other's downloads fail (MNG-7868).
+    # Maven's threads can fail if they wait too long for each other's downloads (MNG-7868).
     if [ "$build_threads" != 1 ] && grep -q '^\[ERROR\].*Could not acquire.* lock' "$log"; then
       say "parallel downloads blocked each other; continuing with one thread"
       build_threads=1
