@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>datapunk.lake</groupId>
   <artifactId>lake-parent</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Datapunk Lake</name>
   <description>A self-hosted personal data lake: timeline, map, search and API for your exports and devices.</description>

@@ -8008,7 +8008,7 @@ components:
     Session:
       type: object
       examples:
-        - {"account": {"id": 1, "name": "owner"}, "open": true, "version": "0.2.0", "commit": "0123abcd"}
+        - {"account": {"id": 1, "name": "owner"}, "open": true, "version": "0.3.0", "commit": "0123abcd"}
       required: [account, open, version]
       properties:
         account:
