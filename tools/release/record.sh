@@ -19,6 +19,7 @@ start_lake
 
 cp -R "$here/input" "$LAKE_DATA/input"
 lake import "$LAKE_DATA/input/Records.json" "$LAKE_DATA/input/mail.mbox"
+lake import "$LAKE_DATA/input/statement.ofx" "$LAKE_DATA/input/booking.eml"
 lake import "$LAKE_DATA/input/WhatsApp Chat with Mira.txt" --zone Asia/Tokyo
 upload=$(api /api/uploads --json "{\"name\":\"run.gpx\",\"size\":$(wc -c <"$here/input/run.gpx")}" | first_id)
 api "/api/uploads/$upload?offset=0" -X PATCH -H 'Content-Type: application/octet-stream' --data-binary "@$here/input/run.gpx"

@@ -150,7 +150,7 @@ class UpgradeIT {
 
     /** Unlike a restore, a start in place backs up the release's schema before it migrates. */
     @ParameterizedTest
-    @ValueSource(strings = {"cc5c1bc4", "0fbe4160", "16f13d96"})
+    @ValueSource(strings = {"cc5c1bc4", "0fbe4160", "16f13d96", "bcda5528"})
     void aReleaseIsUpgradedInPlace(String name) throws Exception {
         var release = new RecordedRelease(RELEASES.resolve(name));
         Backup recorded =
