@@ -16,6 +16,21 @@ restart_failed() { # whether a start after a crash has failed; one that succeeds
   [ -n "$crashed" ] && registered "$crashed"
 }
 
+set_aside() { cksum "$data"/tmp/crashes/*.set-aside 2>/dev/null || true; } # the items that have crashed the lake
+
+announce() { # lets the command stop find this launcher while no server answers; only the server creates the folder
+  [ -r "/proc/$$/stat" ] && [ -d "$data/run" ] || return 0
+  {
+    echo "start=$(sed 's/.*) //' "/proc/$$/stat" | cut -d' ' -f20)"
+    for note in "$data"/run/*.properties; do
+      ! grep -qsx "pid=${crashed:-none}" "$note" || grep '^port=' "$note"
+    done
+  } 2>/dev/null >"$data/run/$$.new" || return 0
+  mv "$data/run/$$.new" "$data/run/$$.starter" || true
+}
+
+withdraw() { rm -f "$data/run/$$.starter" 2>/dev/null || true; }
+
 reason() { # what the exit code of a crash says
   case "$1" in
     3) echo "it ran out of memory" ;; # -XX:+ExitOnOutOfMemoryError
@@ -33,6 +48,8 @@ run_once() { # runs a command to its end, whatever signals arrive meanwhile, and
   "$@" <&0 &
   process=$!
   [ -z "$stopped" ] || kill "$process" 2>/dev/null || true
+  while [ ! -d "$data/run" ] && [ -z "$stopped" ] && kill -0 "$process" 2>/dev/null; do sleep 1 || true; done
+  [ -e "$data/run/$$.starter" ] || announce
   code=0
   wait "$process" || code=$?
   while kill -0 "$process" 2>/dev/null; do # a signal has ended the wait
@@ -42,6 +59,13 @@ run_once() { # runs a command to its end, whatever signals arrive meanwhile, and
 }
 
 serve() { # serve COMMAND…: returns how it ended
+  served=0
+  run_until_stopped "$@" || served=$?
+  withdraw
+  return "$served"
+}
+
+run_until_stopped() {
   stopped=
   process=
   crashes=
@@ -51,6 +75,8 @@ serve() { # serve COMMAND…: returns how it ended
   trap 'pass_on 143' TERM
   while :; do
     earlier=$(registrations) # In a restarted container, an old file often has the id of the new process.
+    known=$(set_aside)
+    announce
     run_once "$@"
     [ -z "$stopped" ] || return "$stopped"
     if registered "$process" && [ "$(registrations)" != "$earlier" ]; then
@@ -58,6 +84,7 @@ serve() { # serve COMMAND…: returns how it ended
     else
       restart_failed || return "$code"
     fi
+    [ "$(set_aside)" = "$known" ] || crashes= # Their cause has been removed.
     now=$(date +%s)
     recent=$now
     count=1

@@ -6,6 +6,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.app.run.Starter;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.servers.PrivatePostgres;
@@ -16,6 +17,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,30 +40,44 @@ final class StopCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LakeConfig config = options.config();
         Terminal out = options.terminal();
+        // In this order, a server that just finishes starting is in one of the lists.
+        List<Starter> starters = Starter.list(config.data());
         List<RunningProcess> running = RunningProcess.all(config.data());
         List<RunningProcess> meant = running.stream()
                 .filter(p -> port == null || p.port() == port)
                 .toList()
                 .reversed();
-        if (meant.isEmpty() && !running.isEmpty()) {
+        List<Starter> starting = starters.stream()
+                .filter(starter -> port == null || starter.port().equals(OptionalInt.of(port)))
+                .toList();
+        boolean isStopped = !meant.isEmpty() || !starting.isEmpty();
+        if (!isStopped && !(running.isEmpty() && starters.isEmpty())) {
             throw new CommandException("No process of the lake in " + config.data() + " is listening on port " + port
                     + ". List processes with: " + CommandName.with("status"));
         }
         long begun = System.nanoTime();
         for (RunningProcess one : meant) {
+            // Its launcher is told first, so that it does not restart a server that crashes or is killed now.
+            ProcessHandle.of(one.pid())
+                    .flatMap(ProcessHandle::parent)
+                    .filter(parent -> starters.stream().anyMatch(starter -> starter.pid() == parent.pid()))
+                    .ifPresent(ProcessHandle::destroy);
             stop(one.pid());
         }
-        if (running.isEmpty()) {
+        for (Starter starter : starting) {
+            stop(starter.pid());
+        }
+        if (port == null || running.isEmpty()) {
             stopLeftoverServers(config.data());
         }
         String which = meant.size() > 1 ? meant.size() + " processes " : "";
         out.say(
-                meant.isEmpty()
+                !isStopped
                         ? "No lake is running in " + config.data() + "."
                         : "Stopped " + which + "in " + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
         if (options.json) {
             System.out.println(new JsonObject()
-                    .put("stopped", !meant.isEmpty())
+                    .put("stopped", isStopped)
                     .put(
                             "ports",
                             new JsonArray(

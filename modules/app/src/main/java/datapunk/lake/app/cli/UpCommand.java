@@ -12,6 +12,7 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
+import datapunk.lake.app.run.Starter;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
 import datapunk.lake.bus.FaultException;
@@ -108,7 +109,10 @@ final class UpCommand implements Callable<Integer> {
         Logs.toFiles(config, running.isPresent() ? startMode : StartMode.FIRST);
         out.say((running.isPresent() ? "Joining the lake in " : "Starting Datapunk Lake in ") + config.data());
         long begun = System.nanoTime();
-        RunningLake lake = RunningLake.start(config, startMode, Version.text(), new StepPrinter(out::say));
+        RunningLake lake;
+        try (var _ = Starter.announce(config.data())) {
+            lake = RunningLake.start(config, startMode, Version.text(), new StepPrinter(out::say));
+        }
         long stopping;
         try (lake;
                 var shutdownHook = new ShutdownHook(lake::close)) {

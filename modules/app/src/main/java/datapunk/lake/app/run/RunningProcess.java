@@ -42,7 +42,7 @@ public record RunningProcess(
         int commandPort,
         Optional<URI> named) {
     static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
-    private static final String FOLDER = "run";
+    static final String FOLDER = "run";
     private static final String MAIN = "server.properties";
     private static final String JOINED = "joined-";
     private static final String ENDING = ".properties";
