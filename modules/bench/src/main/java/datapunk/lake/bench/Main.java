@@ -36,6 +36,7 @@ import picocli.CommandLine.Command;
             NotesBench.class,
             OutlookBench.class,
             SelectBench.class,
+            TicketsBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

@@ -24,7 +24,7 @@ public final class MerchantNames {
     private static final int SHORTEST_SELLER_WORD = 2;
 
     /** A counterparty of this many letters is taken for a longer name that the bank has cut off. */
-    private static final int SHORTEST_CUT_NAME = 15;
+    static final int SHORTEST_CUT_NAME = 15;
 
     private MerchantNames() {}
 
@@ -69,11 +69,20 @@ public final class MerchantNames {
     /** Whether the text of a payment has a word of a seller's name, or a reference. */
     static boolean mentions(String text, String seller, String reference) {
         List<String> words = listWords(text);
+        return listSellerWords(seller).stream().anyMatch(words::contains)
+                || hasName(words, List.of(joinReference(reference)));
+    }
+
+    /** Lists the words that identify a seller. */
+    static List<String> listSellerWords(String seller) {
         return listWords(seller).stream()
-                        .anyMatch(word -> word.length() >= SHORTEST_SELLER_WORD
-                                && !FILLERS.contains(word)
-                                && words.contains(word))
-                || (reference.length() > 3 && hasName(words, listWords(reference)));
+                .filter(word -> word.length() >= SHORTEST_SELLER_WORD && !FILLERS.contains(word))
+                .toList();
+    }
+
+    /** Joins the words of a reference. The result is empty if it is too short to identify anything. */
+    static String joinReference(String reference) {
+        return reference.length() > 3 ? String.join("", listWords(reference)) : "";
     }
 
     /** Whether a counterparty is named like a shop on the web. */

@@ -113,8 +113,7 @@ public final class MoneyRecords {
         return MerchantNames.isWebShop(payment.counterparty())
                 || edits.find(PaymentLink.RECEIPT, payment)
                         .map(edit -> edit.other().flatMap(receipts::find).isPresent())
-                        .orElseGet(() -> receipts.listByAmount(payment).stream()
-                                .anyMatch(receipt -> receipt.explains(payment, zone)));
+                        .orElseGet(() -> receipts.explain(payment, zone));
     }
 
     /** Lists the payments whose stored days are in a range, with both ends. */

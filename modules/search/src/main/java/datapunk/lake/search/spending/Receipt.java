@@ -8,7 +8,6 @@ import datapunk.lake.search.payment.BookedPayment;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.UUID;
 
@@ -42,14 +41,29 @@ record Receipt(
 
     /** Whether it is from the days before a payment, whose text has a word of its seller or its reference. */
     boolean explains(BookedPayment payment, ZoneId zone) {
-        long age = ChronoUnit.DAYS.between(findDay(zone), payment.storedDay());
-        // An instant near midnight has two days, depending on the zone.
-        boolean isBefore = age >= 0
-                || time
-                        <= payment.id().time()
-                                + (payment.timing() == BookedPayment.Timing.DAY ? Fix.DAY : Fix.DAY / 24);
-        return isBefore
-                && age <= MAX_DAYS
-                && MerchantNames.mentions(payment.counterparty() + " " + payment.purpose(), seller, reference);
+        return time >= findEarliest(payment, zone)
+                && time <= findLatest(payment, zone)
+                && MerchantNames.mentions(joinText(payment), seller, reference);
+    }
+
+    /** The earliest time of a receipt for a payment. */
+    static long findEarliest(BookedPayment payment, ZoneId zone) {
+        return findStart(payment.storedDay().minusDays(MAX_DAYS), zone);
+    }
+
+    /** The latest time of a receipt for a payment. An instant near midnight has two days, depending on the zone. */
+    static long findLatest(BookedPayment payment, ZoneId zone) {
+        return Math.max(
+                findStart(payment.storedDay().plusDays(1), zone) - 1,
+                payment.id().time() + (payment.timing() == BookedPayment.Timing.DAY ? Fix.DAY : Fix.DAY / 24));
+    }
+
+    /** The text in which a payment may name its receipt. */
+    static String joinText(BookedPayment payment) {
+        return payment.counterparty() + " " + payment.purpose();
+    }
+
+    private static long findStart(LocalDate day, ZoneId zone) {
+        return day.atStartOfDay(zone).toInstant().toEpochMilli();
     }
 }

@@ -1,5 +1,7 @@
 package datapunk.lake.search.spending;
 
+import static java.util.function.Predicate.not;
+
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
@@ -8,10 +10,10 @@ import datapunk.lake.search.booking.Order;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,9 +35,13 @@ import java.util.stream.Stream;
  */
 final class ReceiptIndex {
     private static final LocalTime NOON = LocalTime.of(12, 0);
+    private static final EqualReceipts NONE = new EqualReceipts(List.of());
 
     private final Map<Price, Set<Receipt>> byPrice = new HashMap<>();
     private final Map<UUID, Receipt> byRecord = new HashMap<>();
+
+    /** Only for the prices that a payment has had. */
+    private final Map<Price, EqualReceipts> indexed = new ConcurrentHashMap<>();
 
     ReceiptIndex(List<Booking> bookings, List<Order> orders) {
         group(
@@ -53,13 +60,26 @@ final class ReceiptIndex {
 
     /** Lists those with the amount of a payment, or with its original amount. */
     List<Receipt> listByAmount(BookedPayment payment) {
-        Set<Object> seen = new HashSet<>();
-        return Stream.concat(Stream.of(payment.price()), payment.original().stream())
-                .flatMap(price -> byPrice.getOrDefault(price.abs(), Set.of()).stream())
-                // A shop's email and its export have the same order.
-                .filter(receipt -> seen.add(
-                        receipt.reference().isEmpty() ? receipt.id() : List.of(receipt.group(), receipt.reference())))
+        EqualReceipts charged = findEqual(Optional.of(payment.price()));
+        return Stream.concat(
+                        charged.list().stream(),
+                        findEqual(payment.original()).list().stream().filter(not(charged::hasPurchaseOf)))
                 .toList();
+    }
+
+    /** Whether one of {@link #listByAmount} explains a payment. */
+    boolean explain(BookedPayment payment, ZoneId zone) {
+        EqualReceipts charged = findEqual(Optional.of(payment.price()));
+        return charged.explain(payment, zone, _ -> true)
+                || findEqual(payment.original()).explain(payment, zone, not(charged::hasPurchaseOf));
+    }
+
+    private EqualReceipts findEqual(Optional<Price> amount) {
+        return amount.map(Price::abs)
+                .filter(byPrice::containsKey)
+                .map(price ->
+                        indexed.computeIfAbsent(price, _ -> new EqualReceipts(byPrice.getOrDefault(price, Set.of()))))
+                .orElse(NONE);
     }
 
     /** Finds the receipt that a record belongs to. */

@@ -2,7 +2,6 @@ package datapunk.lake.search.spending;
 
 import datapunk.lake.search.payment.BookedPayment;
 import java.math.BigDecimal;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,21 +23,32 @@ final class RefundMatcher {
 
     private final Map<UUID, BookedPayment> refunded = new HashMap<>();
     private final Map<UUID, List<BookedPayment>> refunds = new HashMap<>();
+    private final Map<UUID, BigDecimal> nets = new HashMap<>();
 
     /** Matches the credits among some payments. {@code identify} is {@link MerchantNames#identify}. */
     void match(List<BookedPayment> payments, Function<String, String> identify) {
-        Map<String, List<BookedPayment>> debits = new HashMap<>();
-        Comparator<BookedPayment> debitsFirst =
-                Comparator.comparing(BookedPayment::storedDay).thenComparing(BookedPayment::isCredit);
-        for (BookedPayment payment : payments.stream().sorted(debitsFirst).toList()) {
+        Map<List<String>, List<BookedPayment>> groups = new HashMap<>();
+        for (BookedPayment payment : payments) {
             String counterparty = identify.apply(payment.counterparty());
             if (!counterparty.isEmpty()) {
-                List<BookedPayment> earlier = debits.computeIfAbsent(counterparty, _ -> new ArrayList<>());
-                if (payment.isDebit()) {
-                    earlier.add(payment);
-                } else if (payment.isCredit()) {
-                    choose(payment, earlier).ifPresent(debit -> link(payment, debit));
-                }
+                groups.computeIfAbsent(List.of(counterparty, payment.price().currency()), _ -> new ArrayList<>())
+                        .add(payment);
+            }
+        }
+        groups.values().stream()
+                .filter(group -> group.stream().anyMatch(BookedPayment::isCredit))
+                .forEach(this::matchGroup);
+    }
+
+    private void matchGroup(List<BookedPayment> payments) {
+        payments.sort(Comparator.comparing(BookedPayment::storedDay).thenComparing(BookedPayment::isCredit));
+        var debits = new OpenDebits(payments.size());
+        for (BookedPayment payment : payments) {
+            if (payment.isDebit()) {
+                debits.add(payment, computeNet(payment));
+            } else if (payment.isCredit()) {
+                debits.take(payment.price(), payment.storedDay().minusDays(MAX_DAYS))
+                        .ifPresent(debit -> link(payment, debit));
             }
         }
     }
@@ -48,6 +58,8 @@ final class RefundMatcher {
         if (canRefund(credit, debit)) {
             refunded.put(credit.id().item(), debit);
             refunds.computeIfAbsent(debit.id().item(), _ -> new ArrayList<>()).add(credit);
+            nets.put(
+                    debit.id().item(), computeNet(debit).subtract(credit.price().amount()));
         }
     }
 
@@ -61,21 +73,7 @@ final class RefundMatcher {
 
     /** Returns what was paid less what was refunded, without a sign. */
     BigDecimal computeNet(BookedPayment debit) {
-        return listRefunds(debit).stream()
-                .map(credit -> credit.price().amount())
-                .reduce(debit.price().amount().negate(), BigDecimal::subtract);
-    }
-
-    private Optional<BookedPayment> choose(BookedPayment credit, List<BookedPayment> earlier) {
-        LocalDate first = credit.storedDay().minusDays(MAX_DAYS);
-        List<BookedPayment> possible = earlier.reversed().stream()
-                .takeWhile(debit -> !debit.storedDay().isBefore(first))
-                .filter(debit -> canRefund(credit, debit))
-                .toList();
-        return possible.stream()
-                .filter(debit -> debit.price().abs().equals(credit.price()))
-                .findFirst()
-                .or(() -> possible.stream().findFirst());
+        return nets.getOrDefault(debit.id().item(), debit.price().amount().negate());
     }
 
     private boolean canRefund(BookedPayment credit, BookedPayment debit) {

@@ -2,7 +2,10 @@ package datapunk.lake.search.spending;
 
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +55,19 @@ final class TransferMatcher {
 
     /** An entry that may be paired, with the accounts that it names. */
     private record Candidate(BookedPayment payment, Set<String> named, boolean isPurchase) {
-        boolean accepts(Candidate other) {
+        /** All that decides whether it fits. */
+        List<Object> listTraits() {
+            return List.of(payment.account(), named, isPurchase);
+        }
+
+        boolean fits(Candidate other, boolean needsName) {
+            return !payment.account().equals(other.payment.account())
+                    && accepts(other)
+                    && other.accepts(this)
+                    && !(needsName && named.isEmpty() && other.named.isEmpty());
+        }
+
+        private boolean accepts(Candidate other) {
             return named.isEmpty() ? !isPurchase : named.contains(other.payment.account());
         }
     }
@@ -100,10 +115,19 @@ final class TransferMatcher {
         List<Candidate> open = candidates.stream()
                 .filter(one -> !transfers.containsKey(one.payment().id().item()))
                 .toList();
-        Map<Slot, List<Candidate>> credits = open.stream()
-                .filter(one -> one.payment().isCredit())
-                .collect(Collectors.groupingBy(one ->
-                        new Slot(one.payment().price(), one.payment().bookedOn().toEpochDay())));
+        Map<Slot, Map<List<Object>, Deque<Integer>>> credits = new HashMap<>();
+        for (int i = 0; i < open.size(); i++) {
+            Candidate one = open.get(i);
+            if (one.payment().isCredit()) {
+                credits.computeIfAbsent(
+                                new Slot(
+                                        one.payment().price(),
+                                        one.payment().bookedOn().toEpochDay()),
+                                _ -> new HashMap<>())
+                        .computeIfAbsent(one.listTraits(), _ -> new ArrayDeque<>(1))
+                        .add(i);
+            }
+        }
         Set<Price> credited = credits.keySet().stream().map(Slot::price).collect(Collectors.toSet());
         List<Candidate> debits = open.stream()
                 .filter(one -> one.payment().isDebit()
@@ -112,31 +136,32 @@ final class TransferMatcher {
         // The credit is 0, 1, -1, 2, -2 … days after the debit.
         for (int step = 0; step <= 2 * maxDays; step++) {
             int days = step % 2 == 1 ? (step + 1) / 2 : -step / 2;
-            debits.removeIf(debit -> pairWithAny(
-                    debit,
-                    credits.getOrDefault(
-                            new Slot(
-                                    debit.payment().price().abs(),
-                                    debit.payment().bookedOn().toEpochDay() + days),
-                            List.of()),
-                    needsName));
+            debits.removeIf(debit -> {
+                BookedPayment payment = debit.payment();
+                var slot = new Slot(payment.price().abs(), payment.bookedOn().toEpochDay() + days);
+                return pairWithFirst(debit, credits.getOrDefault(slot, Map.of()).values(), open, needsName);
+            });
         }
     }
 
-    private boolean pairWithAny(Candidate debit, List<Candidate> credits, boolean needsName) {
-        for (Candidate credit : credits) {
-            boolean fits = !credit.payment().account().equals(debit.payment().account())
-                    && debit.accepts(credit)
-                    && credit.accepts(debit)
-                    && !(needsName && debit.named().isEmpty() && credit.named().isEmpty());
-            if (fits) {
-                credits.remove(credit);
-                transfers.put(debit.payment().id().item(), Optional.of(credit.payment()));
-                transfers.put(credit.payment().id().item(), Optional.of(debit.payment()));
-                return true;
+    /** Each queue has the indexes of credits with equal traits, so only its first one has to be tested. */
+    private boolean pairWithFirst(
+            Candidate debit, Collection<Deque<Integer>> credits, List<Candidate> open, boolean needsName) {
+        Deque<Integer> first = null;
+        for (Deque<Integer> queue : credits) {
+            if (!queue.isEmpty()
+                    && debit.fits(open.get(queue.element()), needsName)
+                    && (first == null || queue.element() < first.element())) {
+                first = queue;
             }
         }
-        return false;
+        if (first == null) {
+            return false;
+        }
+        BookedPayment credit = open.get(first.remove()).payment();
+        transfers.put(debit.payment().id().item(), Optional.of(credit));
+        transfers.put(credit.id().item(), Optional.of(debit.payment()));
+        return true;
     }
 
     /** A card can fund PayPal or Revolut, so their names count on a purchase too. */

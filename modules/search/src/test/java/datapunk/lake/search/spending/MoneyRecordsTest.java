@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.search.SpendingApi.Role;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction.LinkPayment;
 import datapunk.lake.model.correction.Correction.PaymentLink;
 import datapunk.lake.model.kind.KindGroup;
@@ -15,11 +16,13 @@ import datapunk.lake.search.payment.BookedPayment;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,6 +57,7 @@ class MoneyRecordsTest {
             1 PayPal -9 transfer Conversion, 30 A -20 debit PayPal Europe      | TRANSFER EXPENSE          | 20
             1 A -80 card Zara, 2 A -30 card Zara, 3 A 80 card REFUND ZARA 0421 | EXPENSE EXPENSE REFUND    | 30
             1 A -30 card Zara, 2 A 20 card Zara, 3 A 20 card Zara              | EXPENSE REFUND INCOME     | 10
+            1 A -80 card Zara, 2 A -5 card Zara, 3 A 20 card Zara, 4 A 80 card Zara | EXPENSE EXPENSE REFUND INCOME | 65
             1 A -30 card Zara, 91 B 30 other Zara                              | EXPENSE REFUND            | 0
             1 A -30 card Zara, 92 A 30 other Zara                              | EXPENSE INCOME            | 30
             1 A 30 card Zara, 2 A -30 card Zara                                | INCOME EXPENSE            | 30
@@ -120,6 +124,33 @@ class MoneyRecordsTest {
         BookedPayment payment = parse(entry).getFirst();
         var receipts = new ReceiptIndex(List.of(), List.of(order("Amazon.de", "5", "")));
         assertEquals(explains, receipts.listByAmount(payment).getFirst().explains(payment, ZoneOffset.UTC));
+        assertEquals(explains, receipts.explain(payment, ZoneOffset.UTC));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20 A -5 card Northrail, 1",
+        "20 A -5 card Kiosk, 0",
+        "90 A -5 card Northrail, 0",
+        "20 A -5 card Ticket NR-2020-0000-0001-999 thanks, 1",
+        "20 A -5 card Ticket NR-2020-0000-0001-9, 1",
+        "20 A -5 card Ticket NR-2020, 0"
+    })
+    void aPaymentIsNotComparedWithEveryReceiptOfItsPrice(String entry, int compared) {
+        var receipts = new EqualReceipts(IntStream.range(1000, 2000)
+                .mapToObj(i -> new Receipt(
+                        new ItemId(0, UUID.randomUUID()),
+                        ObservationKind.BOOKING,
+                        KindGroup.BOOKINGS,
+                        "Ticket",
+                        "Northrail",
+                        "NR 2020 0000 000" + i,
+                        20 * Fix.DAY,
+                        Set.of()))
+                .toList());
+        List<Receipt> tested = new ArrayList<>();
+        assertEquals(compared > 0, receipts.explain(parse(entry).getFirst(), ZoneOffset.UTC, tested::add));
+        assertEquals(compared, tested.size());
     }
 
     @Test

@@ -119,7 +119,8 @@ public final class Schema {
             "V104_second_factor",
             "V105_album_links",
             "V106_selections",
-            "V107_conversation_participants");
+            "V107_conversation_participants",
+            "V108_pending_payments");
 
     private Schema() {}
 

@@ -17,34 +17,66 @@ with streams as materialized (
           left join jsonb_to_record(i.attributes) a(
               email text, reference text, "bookingType" text, "from" text, "to" text, format text, "cancelledBy" text, series text,
               leg text, "senderDomain" text, "statedAt" text, status text, amount text) on true) v
+), groups as materialized (
+    -- Rivals have one series, and the same ID or leg unless one lacks a leg. So each version joins some groups and seeks
+    -- its rivals in some. Shops count their orders from the same numbers, so an order without a seller is known by its sender.
+    select v.rank, v.id, v.email, v.stated_at, v.is_complete, v.is_cancelled, v.series, g.name collate "C" as name, g.joins, g.seeks
+    from (select *, case kind when 'booking' then '' else domain end as scope, count(*) over (partition by series) as in_series
+          from versions where counts) v,
+         lateral (values ('id ' || v.id, true, true), ('leg ' || v.leg, true, true),
+                         ('all ' || v.scope, true, v.leg is null), ('legless ' || v.scope, v.leg is null, v.leg is not null)) g(name, joins, seeks)
+    where v.in_series > 1 and g.name is not null
+), leaders as (
+    -- A version gives way to the newest of another email, so three emails are enough: its own, none, and one more.
+    select *
+    from (select *, row_number() over (partition by series, name, is_bare order by rank desc) as place
+          from (select distinct on (series, name, is_bare, email) *
+                from (select *, is_cancelled and not is_complete as is_bare from groups where joins) g
+                order by series, name, is_bare, email, rank desc) newest) ranked
+    where place <= 3
 ), rivals as materialized (
-    select a.rank, b.rank as other_rank, b.id as other_id, b.email as other_email,
+    -- A full join cannot be planned as a nested loop, which is quadratic when the statistics expect few rows.
+    select a.rank, b.rank as other_rank, b.email as other_email,
            b.rank > a.rank and (a.id = b.id or not a.is_complete or (a.email = b.email) is not true) as is_replaced,
-           a.is_complete and not a.is_cancelled and b.is_cancelled and not b.is_complete
-               and b.stated_at >= a.stated_at and a.email <> b.email as is_cancelled
-    from versions a
-    join versions b on b.series = a.series and b.rank <> a.rank
-    where a.counts and b.counts
-      -- Shops count their orders from the same numbers, so an order without a seller is known by its sender.
-      and (a.id = b.id or a.leg = b.leg or (a.leg is null or b.leg is null) and (a.kind = 'booking' or a.domain = b.domain))
-    union all
-    -- The time of a pass is often that of boarding, and markup may lack its offset.
-    select a.rank, b.rank, b.id, b.email, true, false
-    from (select * from versions where is_pass and counts and isfinite(t)) a
-    join (select * from versions where not is_pass and counts and is_complete) b on b.type = a.type
-    where case when a.route = b.route then b.t between a.t - interval '14 hours' and a.t + interval '14 hours'
-               else (a.email = b.email or a.reference = b.reference) and (a.route is null or b.route is null or a.type <> 'flight')
-                    and b.t between a.t - interval '3 hours' and a.t + interval '3 hours' end
+           a.is_complete and not a.is_cancelled and b.is_bare and b.stated_at >= a.stated_at and a.email <> b.email as is_cancelled
+    from (select * from groups where seeks) a
+    full join leaders b on (b.series, b.name) = (a.series, a.name)
+), rides as (
+    -- The time of a pass is often that of boarding, and markup may lack its offset. So a pass gives way to markup within 14
+    -- hours on its route, or within 3 hours in its email or with its reference, unless that is another flight.
+    --
+    -- Time is cut into slots as long as that period. The period then consists of the start of one slot and the end of the
+    -- one before, so two running maxima, one in each direction, find the newest markup without comparing pairs.
+    select rank, is_pass, route, type, k.name collate "C" as name, k.needs_no_route, direction, x.at,
+           floor(x.at / (2 * k.reach + 1)) as slot
+    from versions,
+         lateral (values ('route ' || route, 14 * 3600e6, false), ('email ' || email, 3 * 3600e6, type = 'flight'),
+                         ('reference ' || reference, 3 * 3600e6, type = 'flight')) k(name, reach, needs_no_route),
+         (values (1), (-1)) d(direction),
+         lateral (select direction * extract(epoch from t) * 1000000 + case when is_pass then k.reach else 0 end as at) x
+    where counts and isfinite(t) and (is_pass or not is_pass and is_complete) and type is not null and k.name is not null
+      and (select bool_or(is_pass) and not bool_and(is_pass) from versions)
+), passes as (
+    select rank, is_pass,
+           case when needs_no_route and route is not null then max(rank) filter (where not is_pass and route is null) over so_far
+                else max(rank) filter (where not is_pass) over so_far end as other_rank
+    from rides
+    window so_far as (partition by name, type collate "C", direction, slot order by at)
+), outcomes as materialized (
+    select v.*, r.canceller, (select array_agg(id order by rank) from versions)[r.winner] as winner
+    from versions v
+    full join (select rank, max(other_rank) filter (where is_replaced) as winner,
+                      (array_agg(other_email order by other_rank desc) filter (where is_cancelled))[1] as canceller
+               from (select * from rivals where is_replaced or is_cancelled
+                     union all
+                     select rank, other_rank, null, true, false from passes where is_pass) r
+               group by rank) r using (rank)
 ), chosen as materialized (
     select stream, t, id, payload, winner, canceller
-    from (select v.*, r.canceller,
+    from (select stream, t, id, payload, replaced_by, cancelled_by, canceller,
                  -- A bare cancellation may apply to several legs, so it must not be hidden together with one of them.
-                 case when r.winner is not null and v.is_cancelled and not v.is_complete then v.id else r.winner end as winner
-          from versions v
-          left join (select rank,
-                            (array_agg(other_id order by other_rank desc) filter (where is_replaced))[1] as winner,
-                            (array_agg(other_email order by other_rank desc) filter (where is_cancelled))[1] as canceller
-                     from rivals group by rank) r using (rank)) c
+                 case when winner is not null and is_cancelled and not is_complete then id else winner end as winner
+          from outcomes) c
     where (replaced_by, cancelled_by) is distinct from (winner, canceller)
 ), hidden as (
     update hidden_item i
