@@ -379,6 +379,7 @@ export const add: typeof import('./en-add').add = {
     'value-too-deep': ['Zu tief verschachtelt', 'Ein Wert überschreitet die Verschachtelungsgrenze'],
     'cut-off': ['Abgeschnitten', 'Die Datei endet mitten in diesem Datensatz'],
     'message-damaged': ['Beschädigte Nachricht', 'Die anderen Nachrichten wurden gelesen'],
+    'set-aside': ['Zurückgestellt', 'Beim Lesen trat ein Absturz oder Fehler auf'],
     'file-damaged': ['Beschädigte Datei', ''],
     'row-unreadable': ['Unlesbare Zeile', 'Die Datenbank ist hier beschädigt, oder ein Wert ist zu lang'],
     'attachment-damaged': ['Beschädigter Anhang', 'Die Datei ist unvollständig oder kein gültiges Base64'],

@@ -96,6 +96,7 @@ export const connections: typeof en = {
     'folder-missing': 'Die Adresse oder ein gewählter Ordner existiert auf dem Server nicht.',
     'server-failed': 'Der Server hat einen Fehler gemeldet oder eine unbrauchbare Antwort gesendet.',
     'sync-not-stored': 'Die abgerufenen Daten konnten nicht gespeichert werden.',
+    'set-aside': 'Einige Einträge wurden zurückgestellt, weil beim Lesen ein Absturz oder Fehler auftrat. Alles andere ist synchronisiert.',
     'connection-invalid': 'Eine Angabe fehlt oder ist ungültig.',
     'connection-exists': 'Diese Verbindung gibt es bereits.',
     'too-many-connections': 'Du kannst keine weiteren Verbindungen hinzufügen.',

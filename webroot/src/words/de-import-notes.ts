@@ -27,6 +27,14 @@ const SENTENCES: Record<string, string> = {
   'Some text is not UTF-8 and declares no known encoding; assumed *': 'Ein Teil des Texts ist nicht in UTF-8 kodiert und nennt keine bekannte Kodierung; $1 wurde angenommen',
   'Further assumptions are not listed': 'Weitere Annahmen sind nicht aufgeführt',
 
+  // Items that were set aside
+  'The item at byte # of * was set aside because the server stopped repeatedly while reading it': 'Der Eintrag bei Byte $1 in $2 wurde zurückgestellt, weil der Server beim Lesen wiederholt ausfiel',
+  'The item at byte # of * was set aside because of an internal error while reading it': 'Der Eintrag bei Byte $1 in $2 wurde wegen eines internen Fehlers beim Lesen zurückgestellt',
+  'The file * was set aside because the server stopped repeatedly while reading it': 'Die Datei $1 wurde zurückgestellt, weil der Server beim Lesen wiederholt ausfiel',
+  'The file * was set aside because of an internal error while reading it': 'Die Datei $1 wurde wegen eines internen Fehlers beim Lesen zurückgestellt',
+  'To try it again, re-read the import': 'Lies den Import neu ein, um es noch einmal zu versuchen',
+  'This file is nested too deeply to recognise its format': 'Diese Datei ist zu tief verschachtelt, um ihr Format zu erkennen',
+
   // Tables and tracks
   'It resembles a Netflix viewing history, but has other columns besides Title and Date': 'Sie ähnelt einem Netflix-Verlauf, hat aber weitere Spalten außer Title und Date',
   'If it is one, delete them or name the file *': 'Falls sie einer ist, lösche diese Spalten oder nenne die Datei $1',

@@ -386,6 +386,7 @@ export const add = {
     'value-too-deep': ['Nested too deeply', 'A value exceeds the nesting limit'],
     'cut-off': ['Truncated', 'The file ends in the middle of this record'],
     'message-damaged': ['Damaged message', 'The other messages were read'],
+    'set-aside': ['Set aside', 'The lake crashed or failed while reading it'],
     'file-damaged': ['Damaged file', ''],
     'row-unreadable': ['Unreadable row', 'The database is damaged here, or a value is too long'],
     'attachment-damaged': ['Damaged attachment', 'The file is incomplete or not valid Base64'],

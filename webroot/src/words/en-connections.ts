@@ -96,6 +96,7 @@ export const connections = {
     'folder-missing': 'The address or a chosen folder does not exist on the server.',
     'server-failed': 'The server reported an error or sent an unusable response.',
     'sync-not-stored': 'The lake could not store what it fetched.',
+    'set-aside': 'Some items were set aside because the lake crashed or failed while reading them. Everything else is synced.',
     'connection-invalid': 'A setting is missing or invalid.',
     'connection-exists': 'This connection already exists.',
     'too-many-connections': 'You cannot add more connections.',

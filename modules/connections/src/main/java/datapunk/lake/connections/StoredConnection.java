@@ -5,6 +5,7 @@ import datapunk.lake.bus.connections.ConnectionSettings.Kind;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.connections.secret.SecretCipher;
 import datapunk.lake.connections.source.SyncFailure;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.model.Owner;
 import io.vertx.core.json.JsonArray;
 import java.sql.ResultSet;
@@ -72,7 +73,7 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                                 new ConnectionStatus.Progress(json.getString(0), json.getLong(1), json.getLong(2))),
                 readTime(row, "synced"),
                 readTime(row, "due"),
-                Optional.ofNullable(code).map(known -> new ConnectionStatus.Problem(known, detail)),
+                code == null ? readSetAside(row) : Optional.of(new ConnectionStatus.Problem(code, detail)),
                 row.getLong("imports"),
                 StoredCounts.decode(row.getString("counts")),
                 readTime(row, "expected_end"),
@@ -85,6 +86,21 @@ record StoredConnection(Owner owner, ConnectionStatus status, String secret, lon
                 row.getString("secret"),
                 row.getLong("revision"),
                 row.getInt("epoch"));
+    }
+
+    private static Optional<ConnectionStatus.Problem> readSetAside(ResultSet row) throws SQLException {
+        long count = row.getLong("set_aside");
+        if (count == 0) {
+            return Optional.empty();
+        }
+        String[] names = (String[]) row.getArray("set_aside_names").getArray();
+        String more = count > names.length ? " and " + (count - names.length) + " more" : "";
+        return Optional.of(new ConnectionStatus.Problem(
+                CrashGuard.SET_ASIDE,
+                "Set aside because the lake crashed or failed while reading: “" + String.join("”, “", names) + "”"
+                        + more
+                        + ". Everything else is synced. To try again, re-read the import "
+                        + row.getString("set_aside_import") + "."));
     }
 
     private static Optional<Instant> readTime(ResultSet row, String column) throws SQLException {

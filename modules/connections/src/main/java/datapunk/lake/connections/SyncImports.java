@@ -9,6 +9,8 @@ import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.connections.source.SyncTarget;
+import datapunk.lake.formats.crash.CrashGuard;
+import datapunk.lake.formats.crash.CrashJournal;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.Scratch;
@@ -29,6 +31,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The temporary files, originals and imports of a sync. Blocks; for one thread. */
@@ -46,6 +49,7 @@ final class SyncImports implements Closeable {
     private final ConnectionsConfig config;
     private final Runnable whileWaiting;
     private @Nullable Scratch scratch;
+    private @Nullable CrashGuard guard;
 
     SyncImports(StoredConnection connection, ConnectionTable table, ImportContext context, Runnable whileWaiting) {
         this.owner = connection.owner();
@@ -120,6 +124,15 @@ final class SyncImports implements Closeable {
         return originals.size(own).isPresent() ? Optional.of(originals.open(own)) : Optional.empty();
     }
 
+    <T> Optional<T> parse(String text, IOFunction<String, T> parser) throws IOException {
+        if (guard == null) {
+            guard = new CrashGuard(CrashJournal.in(config.files().temporary()), connection, false, _ -> false);
+        }
+        List<T> result = new ArrayList<>();
+        guard.attempt(new Sha256().add(text).id(), () -> result.add(parser.apply(text)));
+        return result.stream().findFirst();
+    }
+
     /** Waits for the imports of the connection, which another process may be running. */
     void awaitUnfinished() {
         for (int phase = finished.getPhase(); !list("imports_unfinished").isEmpty(); phase = finished.getPhase()) {
@@ -156,6 +169,9 @@ final class SyncImports implements Closeable {
 
     @Override
     public void close() throws IOException {
+        if (guard != null) {
+            guard.close();
+        }
         if (scratch != null) {
             scratch.close();
         }

@@ -28,6 +28,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
+import org.apache.commons.io.function.IOFunction;
 
 /** One sync or removal of a connection. Each of its writes first checks that the connection has not been changed. */
 final class SyncRun implements SyncTarget {
@@ -173,6 +174,11 @@ final class SyncRun implements SyncTarget {
     @Override
     public Optional<InputStream> openOriginal(String key) throws IOException {
         return imports.openOriginal(key);
+    }
+
+    @Override
+    public <T> Optional<T> parse(String text, IOFunction<String, T> parser) throws IOException {
+        return imports.parse(text, parser);
     }
 
     @Override

@@ -13,6 +13,11 @@ public interface ContainerReader extends FormatReader {
     interface Visitor {
         /** Reads a file, or the start of it, and does not close it. */
         void visit(String name, InputStream bytes) throws IOException;
+
+        /** Converts and passes on one part, unless it is set aside; see {@link Sink#readPart}. */
+        default void readPart(long position, Sink.Part<IOException> part) throws IOException {
+            part.read();
+        }
     }
 
     /**

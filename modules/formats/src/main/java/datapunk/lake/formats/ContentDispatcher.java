@@ -101,12 +101,13 @@ final class ContentDispatcher {
 
     private void readPlain(String path, long size, PeekableInputStream in, ArchiveLevel level) {
         ContentHead head = in.head().named(path);
-        Optional<FormatReader> found = statements
-                .chooseReader(readers.find(head, lastReader), path, head, level)
-                .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
-                .or(() -> level.isAmongOthers() || statements.isPossibleWorkbook(path, head)
-                        ? readers.lastResort()
-                        : readers.findLastResort(head));
+        Optional<FormatReader> found;
+        try {
+            found = chooseReader(path, size, head, level);
+        } catch (StackOverflowError _) {
+            refused(path, size, "This file is nested too deeply to recognise its format.", level);
+            return;
+        }
         if (found.isEmpty()) {
             reportUnread(path, size, head, level);
             in.closeHead();
@@ -114,6 +115,15 @@ final class ContentDispatcher {
         }
         lastReader = found;
         readWith(found.get(), path, size, in, level);
+    }
+
+    private Optional<FormatReader> chooseReader(String path, long size, ContentHead head, ArchiveLevel level) {
+        return statements
+                .chooseReader(readers.find(head, lastReader), path, head, level)
+                .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
+                .or(() -> level.isAmongOthers() || statements.isPossibleWorkbook(path, head)
+                        ? readers.lastResort()
+                        : readers.findLastResort(head));
     }
 
     /** Photos and their sidecars take over the marks of their documents instead. */

@@ -31,6 +31,31 @@ public interface Sink {
     void reject(String reason, String field, long position, String fragment);
 
     /**
+     * Reads one of the independent parts of a file, such as an email of a mailbox. If the part has crashed the server, or
+     * its reader fails, it is rejected and this returns normally, perhaps with the part only half read.
+     *
+     * @param position its byte offset in the content
+     * @param name is asked only then
+     */
+    default <E extends Exception> void readPart(long position, Part<E> part, PartName<E> name) throws E {
+        part.read();
+    }
+
+    /** Reads a part, and passes its records to the sink. */
+    @FunctionalInterface
+    interface Part<E extends Exception> {
+        /** Reads it. */
+        void read() throws E;
+    }
+
+    /** Names a part that was not read. */
+    @FunctionalInterface
+    interface PartName<E extends Exception> {
+        /** Returns what a person can recognise it by, without parsing more than that. */
+        String describe() throws E;
+    }
+
+    /**
      * Reports that the content ended early or is damaged; the records before that are kept.
      *
      * @param why a sentence for the user

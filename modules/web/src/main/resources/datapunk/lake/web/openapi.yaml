@@ -9007,10 +9007,10 @@ components:
         next: {type: [string, 'null'], format: date-time, description: When the next sync is due. Null while the connection waits for its user.}
         problem:
           type: [object, 'null']
-          description: Why the last sync failed.
+          description: Why the last sync failed, or else which items the connection's imports have set aside.
           required: [code, detail]
           properties:
-            code: {type: string, description: 'A code of a failed test, `sync-not-stored`, or `sign-in-failed` or `limit-reached`, which are tried again hours later.'}
+            code: {type: string, description: 'A code of a failed test, `sync-not-stored`, or `sign-in-failed` or `limit-reached`, which are tried again hours later. With `set-aside`, the sync has not failed.'}
             detail: {type: string}
         imports: {type: integer, description: How many of its imports are neither undone nor replaced.}
         counts:

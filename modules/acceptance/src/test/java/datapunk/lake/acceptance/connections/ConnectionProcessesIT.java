@@ -2,10 +2,13 @@ package datapunk.lake.acceptance.connections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.ConnectionClient;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Dovecot;
@@ -17,6 +20,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +80,55 @@ class ConnectionProcessesIT {
                     database.queryText(
                             "select attributes #>> '{attachments,0,size}' from item where title = 'killed b'"));
         }
+    }
+
+    /** The launcher would give up at the third crash if those counted that have led to an email being set aside. */
+    @Test
+    @Tag("slow")
+    void emailsThatCrashTheLakeAreSetAsideAndTheOthersArrive() throws Exception {
+        TestDatabase database = LakeUnderTest.newDatabase();
+        Path trigger = Files.createFile(folder.resolve(DeadlyMailReader.DEADLY));
+        try (var server = new Dovecot();
+                var program = new LakeProgram(folder.resolve("data"), database.url())
+                        .withReader(DeadlyMailReader.class)
+                        .startedAgain(3)) {
+            var box = new SyncedMailbox(server, "crashing", database);
+            for (String subject : List.of("a", "deadly1", "b", "deadly2", "c")) {
+                box.deliver("INBOX", subject);
+            }
+            try (var lake = program.up()) {
+                String id = open(lake).add(box.describe());
+                Await.valueWithBackoff(
+                        "the first crashes are over",
+                        () -> Optional.of(countCrashes(lake)).filter(crashes -> crashes >= 2));
+                Await.until("the emails have arrived", () -> box.listSubjects().equals("a b c"));
+                RunningProcess last = Await.value("the lake answers", program::presence);
+                var client = new ConnectionClient(last.url().toString(), last.key());
+                box.deliver("INBOX", "d");
+                assertEquals("set-aside", client.sync(id, false));
+                assertEquals("a b c d", box.listSubjects());
+                String detail =
+                        client.find(id).orElseThrow().getJsonObject("problem").getString("detail");
+                assertTrue(detail.contains("crashing deadly1") && detail.contains("crashing deadly2"), detail);
+
+                try (var imports = new LakeClient(last.url(), last.key())) {
+                    String first = box.listImports(id).getFirst();
+                    assertEquals(2, LakeUnderTest.awaitEnd(imports, first).getInteger("rejected"));
+                    Files.delete(trigger);
+                    LakeUnderTest.awaitEnd(imports, imports.reread(first, false, List.of()));
+                }
+                assertEquals("a b c d deadly1 deadly2", box.listSubjects());
+                assertEquals("synced", client.sync(id, false));
+                assertEquals(4, countCrashes(lake));
+            }
+        }
+    }
+
+    private static long countCrashes(LakeProgram.ServingLake lake) {
+        return LakeProgram.text(lake.output())
+                .lines()
+                .filter(line -> line.contains("the server crashed"))
+                .count();
     }
 
     @Test

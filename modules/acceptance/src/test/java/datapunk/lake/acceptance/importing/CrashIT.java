@@ -122,7 +122,7 @@ class CrashIT {
 
     @Test
     @Tag("slow")
-    void anImportDuringWhichTheLakeDiesAgainAndAgainIsSetAsideAndTheOthersGoOn() {
+    void aFileDuringWhichTheLakeDiesAgainAndAgainIsSetAsideAndTheOthersGoOn() {
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("aside"), database.url())) {
             Path deadly = Takeout.file(folder.resolve("deadly.json"), Takeout.records(0, RECORDS));
@@ -139,12 +139,14 @@ class CrashIT {
             }
             try (var last = program.up()) {
                 JsonObject ledger = LakeUnderTest.awaitEnd(last.client(), id);
-                assertEquals("failed", ledger.getString("status"));
+                assertEquals("done", ledger.getString("status"), ledger::encodePrettily);
                 assertTrue(
-                        ledger.getString("message").contains("importing deadly.json, so the import was abandoned"),
+                        Balance.file(ledger, "deadly.json").getString("message").contains("deadly.json was set aside"),
                         ledger::encodePrettily);
-                String next = last.client().startImport(List.of(other));
-                assertEquals("done", LakeUnderTest.awaitEnd(last.client(), next).getString("status"));
+                assertEquals(10, ledger.getLong("stored"), ledger::encodePrettily);
+                String again = last.client().reread(id, false, List.of());
+                assertEquals(
+                        RECORDS, LakeUnderTest.awaitEnd(last.client(), again).getLong("stored"));
             }
         }
     }

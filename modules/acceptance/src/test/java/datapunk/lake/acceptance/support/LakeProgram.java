@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.formats.FormatReader;
 import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ public final class LakeProgram implements AutoCloseable {
     private final Path data;
     private final Map<String, String> environment = new TreeMap<>();
     private final List<Process> started = new ArrayList<>();
+    private String classPath = "";
     private List<String> launcher = List.of();
 
     /** On a data folder, with this database and without Redis. */
@@ -54,6 +57,17 @@ public final class LakeProgram implements AutoCloseable {
         String script = Path.of("../app/serve.sh").toAbsolutePath().toString();
         String run = "say() { echo \"lake: $*\"; }; . \"$0\"; most_crashes=" + mostCrashes + "; serve \"$@\"";
         launcher = List.of("sh", "-euc", run, script);
+        return this;
+    }
+
+    /** The same with a reader from the tests, which is asked before the lake's own. */
+    public LakeProgram withReader(Class<? extends FormatReader> reader) throws IOException {
+        Path services = Files.createDirectories(data.resolveSibling("reader/META-INF/services"));
+        Files.writeString(services.resolve(FormatReader.class.getName()), reader.getName());
+        classPath = data.resolveSibling("reader")
+                + File.pathSeparator
+                + reader.getProtectionDomain().getCodeSource().getLocation().getPath()
+                + File.pathSeparator;
         return this;
     }
 
@@ -191,6 +205,7 @@ public final class LakeProgram implements AutoCloseable {
     private ProcessBuilder builder(String... words) {
         List<String> command = new ArrayList<>(launcher);
         command.addAll(JavaCommand.WORDS);
+        command.set(command.size() - 2, classPath + command.get(command.size() - 2));
         Optional.ofNullable(System.getProperty(ImportLimits.CHUNK_PROPERTY))
                 .ifPresent(size -> command.add(launcher.size() + 1, "-D" + ImportLimits.CHUNK_PROPERTY + "=" + size));
         command.addAll(List.of(words));

@@ -58,6 +58,6 @@ public record ConnectionStatus(
     /** How many of the new records in a folder have been fetched. */
     public record Progress(String folder, long done, long total) {}
 
-    /** Why the last sync failed, as a fault's code and a sentence. */
+    /** Why the last sync failed, or else what its imports have set aside, as a fault's code and a sentence. */
     public record Problem(String code, String detail) {}
 }

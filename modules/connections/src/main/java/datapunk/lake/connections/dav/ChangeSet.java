@@ -208,7 +208,10 @@ final class ChangeSet {
 
     private Optional<UnaryOperator<String>> findEdit(Part part, RandomAccessFile source, boolean isDeleted)
             throws IOException {
-        return PartReader.readItems(part.readHeader(source) + part.range().read(source)).stream()
+        return target
+                .parse(part.readHeader(source) + part.range().read(source), PartReader::readItems)
+                .orElse(List.of())
+                .stream()
                 .filter(item -> item.kind() == ObservationKind.EVENT)
                 .findFirst()
                 .flatMap(item -> isDeleted ? Optional.of(Cancellation.WHOLE) : new Cancellation(item, now).findEdit());

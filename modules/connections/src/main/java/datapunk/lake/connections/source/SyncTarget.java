@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 
 /** The lake during one sync. The thread is interrupted once the user has paused, changed or removed the connection. */
 public interface SyncTarget {
@@ -27,6 +28,9 @@ public interface SyncTarget {
 
     /** Opens an original, unless it has been deleted, as it is by an undo. */
     Optional<InputStream> openOriginal(String key) throws IOException;
+
+    /** Parses something from the server outside an import. Returns nothing if that has crashed the lake before, or fails. */
+    <T> Optional<T> parse(String text, IOFunction<String, T> parser) throws IOException;
 
     /** Reports progress. It is cheap enough to be called for every record. */
     void reportProgress(String folder, long done, long total);

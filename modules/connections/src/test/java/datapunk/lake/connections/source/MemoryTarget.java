@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 
 /** A lake that keeps its cursors, originals and counts in memory. */
 public final class MemoryTarget implements SyncTarget {
@@ -26,6 +27,11 @@ public final class MemoryTarget implements SyncTarget {
     /** Keeps its files in a folder. */
     public MemoryTarget(Path folder) {
         this.folder = folder;
+    }
+
+    @Override
+    public <T> Optional<T> parse(String text, IOFunction<String, T> parser) throws IOException {
+        return Optional.of(parser.apply(text));
     }
 
     /** Makes the next sync a full one. */

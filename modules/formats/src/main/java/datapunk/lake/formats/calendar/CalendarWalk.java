@@ -111,9 +111,9 @@ public final class CalendarWalk {
         if (!open.isEmpty()) {
             open.element().add(closed);
         } else if (ITEMS.contains(closed.name())) {
-            items.add(closed, calendar, zones);
+            sink.readPart(closed.position(), () -> items.add(closed, calendar, zones), closed::fragment);
         } else if (closed.name().equals("VTIMEZONE")) {
-            zones.add(closed);
+            sink.readPart(closed.position(), () -> zones.add(closed), closed::fragment);
         }
     }
 }

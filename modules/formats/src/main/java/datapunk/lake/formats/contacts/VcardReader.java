@@ -143,7 +143,7 @@ public final class VcardReader implements FormatReader {
             sink.count("groups_left_out");
             sink.assumed("Cards of contact groups were left out, because they are not people.");
         } else {
-            sink.record(people.item(card));
+            sink.readPart(card.position(), () -> sink.record(people.item(card)), card::fragment);
         }
     }
 

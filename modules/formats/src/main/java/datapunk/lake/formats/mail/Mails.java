@@ -33,6 +33,16 @@ final class Mails {
         return Message.read(lines, decoder);
     }
 
+    /** Counts a mail that is not read, and returns its subject and sender unless its headers have been passed. */
+    String skip(MailLines lines, long position) throws IOException {
+        found++;
+        if (lines.position() != position) {
+            return "";
+        }
+        Headers headers = Headers.read(lines, decoder);
+        return headers.text("Subject") + " (" + headers.text("From") + ")";
+    }
+
     /** Adds the next mail. @param separated when its separator says it was sent */
     void add(Message message, OptionalLong separated) {
         addBookings(message, MessageItem.add(message, separated, times, keys, sink));

@@ -64,7 +64,8 @@ public final class MboxReader implements FormatReader {
         var mails = new Mails(content.options(), sink);
         while (lines.nextMessage()) {
             OptionalLong separated = MailDate.ofSeparator(lines.text());
-            mails.add(mails.read(lines), separated);
+            long position = lines.position();
+            sink.readPart(position, () -> mails.add(mails.read(lines), separated), () -> mails.skip(lines, position));
         }
         sink.count("lines_starting_From", lines.linesStartingFrom());
         mails.finish();

@@ -73,11 +73,21 @@ final class PstImport {
         PstFolders.Folder folder = mailbox.getFolder(entry.parent());
         sink.count("items");
         if (folder.isInMailbox()) {
-            addOrReject(entry, folder);
+            sink.readPart(
+                    entry.position().getAsLong(), () -> addOrReject(entry, folder), () -> describe(entry, folder));
         } else {
             sink.count("items_outside_mailbox");
         }
         reportProgress();
+    }
+
+    private String describe(PstFile.Entry entry, PstFolders.Folder folder) throws IOException {
+        String path = String.join("/", folder.path());
+        try {
+            return path + ": " + mailbox.open(entry).readSubject();
+        } catch (DamageException _) {
+            return path;
+        }
     }
 
     private void addOrReject(PstFile.Entry entry, PstFolders.Folder folder) throws IOException {

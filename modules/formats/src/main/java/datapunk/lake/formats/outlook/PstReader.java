@@ -66,14 +66,14 @@ public final class PstReader implements SeekableContainerReader {
     public void extract(Content content, Visitor visitor) throws IOException {
         LocalContent.use(content, file -> {
             var mailbox = new Mailbox(file);
-            mailbox.visitItems(entry -> {
+            mailbox.visitItems(entry -> visitor.readPart(entry.position().getAsLong(), () -> {
                 Optional<MimeEmail> email = mailbox.findEmail(entry.id());
                 if (email.isPresent()) {
                     visitor.visit(
                             Integer.toUnsignedString(entry.id()) + ".eml",
                             email.get().open());
                 }
-            });
+            }));
         });
     }
 

@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.RawBatch;
 import datapunk.lake.ingest.gather.ObservationCounter;
@@ -71,13 +72,17 @@ final class ContentSink implements Sink {
     private long ordinal;
     private long batchFrom;
     private long weight;
+    private final long checkpoint;
+    private boolean hasSetAside;
     private Optional<String> partial = Optional.empty();
 
+    /** @param checkpoint how many records were committed before, which the origin lacks if they are sorted first */
     ContentSink(
             PipelineInput pipelineInput,
             Retrier retrier,
             ImportContext context,
             BatchOrigin origin,
+            long checkpoint,
             StoreWriteApi.OpenImport request) {
         this.retrier = retrier;
         this.bus = context.bus();
@@ -85,6 +90,7 @@ final class ContentSink implements Sink {
         this.pipelineInput = pipelineInput;
         this.limits = context.limits();
         this.origin = origin;
+        this.checkpoint = checkpoint;
         this.without = request.without();
         this.isReread = request.reread().isPresent();
         this.latest = context.validator().latestAccepted();
@@ -185,6 +191,7 @@ final class ContentSink implements Sink {
 
     @Override
     public void reject(String reason, String field, long position, String fragment) {
+        hasSetAside |= reason.equals(CrashGuard.SET_ASIDE);
         long at = ordinal++;
         if (at < origin.firstOrdinal()) {
             skip();
@@ -260,6 +267,11 @@ final class ContentSink implements Sink {
         }
     }
 
+    /** Whether the next record was committed before. */
+    boolean isReplaying() {
+        return ordinal < checkpoint;
+    }
+
     /** Why the content is incomplete, if its reader reported damage. */
     Optional<String> partial() {
         return partial;
@@ -269,7 +281,7 @@ final class ContentSink implements Sink {
     void end(Ledger.Status status, boolean damaged, Optional<String> message, long bytes) {
         Optional<String> all =
                 Stream.concat(message.stream(), assumptions.stream()).reduce((a, b) -> a + " " + b);
-        FileEnd end = fileEnd(status, damaged, all, bytes);
+        FileEnd end = fileEnd(status, damaged || hasSetAside, all, bytes);
         if (batchFrom == 0 && ordinal > 0) {
             pipelineInput.pushWhole(new RawBatch(origin, 0, records, rejects), end, weight);
         } else {

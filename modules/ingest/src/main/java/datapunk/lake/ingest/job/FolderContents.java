@@ -56,6 +56,11 @@ final class FolderContents {
         return Optional.ofNullable(parts.computeIfAbsent(info.path(), _ -> open(info)).sink);
     }
 
+    /** The sink of a content that has been entered, unless all of it is in the lake already. */
+    Optional<ContentSink> findSink(ContentInfo info) {
+        return Optional.ofNullable(parts.get(info.path())).map(part -> part.sink);
+    }
+
     private Part open(ContentInfo info) {
         UUID content = identity.identify(info.path());
         FileState state;

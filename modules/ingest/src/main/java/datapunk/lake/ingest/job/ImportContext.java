@@ -2,6 +2,7 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.crash.CrashJournal;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
@@ -30,6 +31,11 @@ public record ImportContext(
         RetryPolicy retryPolicy,
         InputSource source,
         LongSupplier freeBytes) {
+
+    /** What was being read when a process of this data folder died. */
+    CrashJournal crashes() {
+        return CrashJournal.in(temporaryFiles());
+    }
 
     /** Folder for temporary files, which is private and may be missing. */
     Path temporaryFiles() {

@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.ingest.pipeline.Stage;
 import datapunk.lake.ingest.pipeline.StageProgress;
 import datapunk.lake.ingest.source.InputFile;
@@ -160,11 +161,7 @@ final class ImportJob {
                     + request.inputs().size());
             lines.marks().readSummary();
             List<ContentInfo> documents = lines.earlierDocuments();
-            for (InputPath input : request.inputs()) {
-                cancellation.throwIfRequested();
-                noteFile(input.name());
-                importFile(input, documents);
-            }
+            importFiles(documents);
             noteFile("");
             folders.end(documents);
             committer.finish();
@@ -177,16 +174,33 @@ final class ImportJob {
             stopped(startNanos);
         } catch (FaultException e) {
             failOrSuspend(e, startNanos);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.SEVERE, "event=import-broken import=" + request.id(), e);
             fail("Internal error during the import. See the server log for details.", startNanos);
         }
     }
 
-    private void importFile(InputPath input, List<ContentInfo> documents) {
+    private void importFiles(List<ContentInfo> documents) {
+        try (var guard = new CrashGuard(
+                context.crashes(), request.id(), request.reread().isPresent(), ImportJob::isInterruption)) {
+            for (InputPath input : request.inputs()) {
+                cancellation.throwIfRequested();
+                noteFile(input.name());
+                importFile(input, documents, guard);
+                guard.leaveFile();
+            }
+        }
+    }
+
+    /** Whether an exception that has passed through a reader comes from the import itself. */
+    private static boolean isInterruption(RuntimeException e) {
+        return e instanceof Cancellation.CancelledException || e instanceof FaultException;
+    }
+
+    private void importFile(InputPath input, List<ContentInfo> documents, CrashGuard guard) {
         failedFiles.nextFile();
         InputFile file = inputs.file(input);
-        var visitor = new ImportVisitor(file, lines, estimator, folders);
+        var visitor = new ImportVisitor(file, lines, estimator, folders, guard);
         try (var copy = inputs.fetch(input, estimator)) {
             file.at(copy.path()).accept(visitor);
             documents.forEach(visitor::endIfEmptied);
@@ -209,7 +223,7 @@ final class ImportJob {
             }
             suspendIfNotOurs(e);
             abandon(visitor, Status.FAILED, e.fault().detail());
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.SEVERE, "event=reading-failed import=" + request.id(), e);
             abandon(visitor, Status.FAILED, "Internal error while reading the file. See the server log for details.");
         }

@@ -203,7 +203,9 @@ public final class ImportResumer {
         if (claimed.term() == 0) {
             return;
         }
-        if (claimed.starts() > MAX_STARTS) {
+        // Finding an item that crashes the process takes as many starts.
+        long maxStarts = MAX_STARTS * (1 + context.crashes().countSetAside(request.id()));
+        if (claimed.starts() > maxStarts && !context.crashes().setAsideLastFile(request.id())) {
             LOG.warning(() -> "event=import-set-aside import=" + request.id());
             close(request, Ledger.Status.FAILED, Optional.of(explainAbandoning(unfinished)));
             return;
@@ -215,7 +217,7 @@ public final class ImportResumer {
         if (unfinished.starts() > 0) {
             suspect = request.id();
         }
-        if (jobs.start(request, claimed.term(), true, claimed.starts() == MAX_STARTS)) {
+        if (jobs.start(request, claimed.term(), true, claimed.starts() >= maxStarts)) {
             LOG.info(() -> "event=import-resumed import=" + request.id() + " term=" + claimed.term());
         }
     }

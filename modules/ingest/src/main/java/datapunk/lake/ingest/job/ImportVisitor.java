@@ -6,11 +6,13 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.ExportFiles;
+import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.MappedTableReader.TableOutline;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.StatementOptions.Column;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.source.InputFile;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ final class ImportVisitor implements ContentVisitor {
     private final LedgerLines lines;
     private final ProgressEstimator estimator;
     private final FolderContents folders;
+    private final CrashGuard guard;
     private final Deque<OpenContent> openContents = new ArrayDeque<>();
     private final Set<String> entered = new HashSet<>();
     /** Whether each archive that was left was read to its end. */
@@ -51,7 +55,9 @@ final class ImportVisitor implements ContentVisitor {
     private Optional<String> failure = Optional.empty();
 
     /** @param folders the contents that the file may be part of, if it lies in a folder */
-    ImportVisitor(InputFile file, LedgerLines lines, ProgressEstimator estimator, FolderContents folders) {
+    ImportVisitor(
+            InputFile file, LedgerLines lines, ProgressEstimator estimator, FolderContents folders, CrashGuard guard) {
+        this.guard = guard;
         this.file = file;
         this.lines = lines;
         this.estimator = estimator;
@@ -123,7 +129,30 @@ final class ImportVisitor implements ContentVisitor {
         if (export == null) {
             export = folders.findExport(file);
         }
-        lines.marks().read(info, reader, content.within(export), sink);
+        UUID id = file.identifyForGuard(reader, findPath(info, content));
+        Optional<ContentSink> target = findSink(info);
+        BooleanSupplier isReplaying =
+                () -> target.filter(ContentSink::isReplaying).isPresent();
+        FilePass guarded = (bytes, into) -> guard.read(id, reader::read, bytes, into, isReplaying);
+        lines.marks().read(info, guarded, content.within(export), sink);
+        if (info.isWholeFolder()) {
+            guard.leaveFile();
+        }
+    }
+
+    /** The path of a file, which is not that of its content if a whole folder is read as one. */
+    private static String findPath(ContentInfo info, Content file) {
+        int archive = info.path().lastIndexOf("!/");
+        return archive < 0 ? file.path() : info.path().substring(0, archive + 2) + file.path();
+    }
+
+    private Optional<ContentSink> findSink(ContentInfo info) {
+        for (OpenContent open : openContents) {
+            if (open.info() == info) {
+                return Optional.ofNullable(open.sink());
+            }
+        }
+        return folders.findSink(info);
     }
 
     @Override
@@ -185,6 +214,7 @@ final class ImportVisitor implements ContentVisitor {
         } else if (info.isUnread()) {
             addUnread(info, failed);
         }
+        guard.leaveFile();
     }
 
     /** Ends a content of several files as empty, if its archive was read to its end and had no file for it. */
@@ -235,6 +265,7 @@ final class ImportVisitor implements ContentVisitor {
     public void progress(long bytes) {
         lines.throwIfCancelled();
         estimator.advanceTo(bytes);
+        guard.advanceTo(bytes);
     }
 
     /** Gives up all contents that are still open. */

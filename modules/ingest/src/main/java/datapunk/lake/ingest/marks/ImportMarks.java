@@ -5,7 +5,7 @@ import datapunk.lake.bus.store.removal.MarkApi.Candidates;
 import datapunk.lake.bus.store.removal.MarkApi.ContentRead;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
-import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.ConversationNames;
 import datapunk.lake.ingest.transform.Transformer;
@@ -62,7 +62,7 @@ public final class ImportMarks {
     }
 
     /** Reads one file of a content. */
-    public void read(ContentInfo info, FormatReader reader, Content file, Sink sink) throws IOException {
+    public void read(ContentInfo info, FilePass reader, Content file, Sink sink) throws IOException {
         ContentRead read = info.isWholeFolder() ? contents.get(info.path()) : contents.remove(info.path());
         if (read == null) {
             reader.read(file, sink);

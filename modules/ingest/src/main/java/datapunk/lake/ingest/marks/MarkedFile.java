@@ -7,7 +7,7 @@ import datapunk.lake.bus.store.removal.MarkApi.ContentRead;
 import datapunk.lake.bus.store.removal.MarkApi.Match;
 import datapunk.lake.bus.store.removal.MarkApi.Period;
 import datapunk.lake.formats.Content;
-import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.RewindableInput;
@@ -39,7 +39,7 @@ final class MarkedFile {
     private final Map<ReadOptions, EarlierPass> passes = new HashMap<>();
 
     /** A file that can be read repeatedly. */
-    private record Source(FormatReader reader, Content file, RewindableInput bytes, boolean countsRows) {}
+    private record Source(FilePass reader, Content file, RewindableInput bytes, boolean countsRows) {}
 
     MarkedFile(MarkStore store, Transformer transformer, ContentRead read, Candidates candidates) {
         this.store = store;
@@ -71,7 +71,7 @@ final class MarkedFile {
     }
 
     /** Reads the file into the sink, and returns whether marks may have changed. */
-    boolean read(FormatReader reader, Content file, Sink sink) throws IOException {
+    boolean read(FilePass reader, Content file, Sink sink) throws IOException {
         if (passes.isEmpty()) {
             reader.read(file, sink);
             return false;

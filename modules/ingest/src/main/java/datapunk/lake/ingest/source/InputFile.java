@@ -2,7 +2,9 @@ package datapunk.lake.ingest.source;
 
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.model.hash.Sha256;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +22,7 @@ public final class InputFile {
     private final WalkFunction walkFunction;
     private @Nullable Path local;
     private byte @Nullable [] sha256;
+    private @Nullable String stamp;
 
     /** A file as it was handed in. */
     public InputFile(StoreWriteApi.InputPath input, WalkFunction walkFunction) {
@@ -117,6 +120,14 @@ public final class InputFile {
             }
         }
         return hash.add(contentPath.substring(folder)).id();
+    }
+
+    /** Names a file in it for the journal of crashes. */
+    public UUID identifyForGuard(FormatReader reader, String path) {
+        if (stamp == null) {
+            stamp = input.kept() ? fileName() : size() + " " + lastModified();
+        }
+        return CrashGuard.identify(reader, path, stamp);
     }
 
     private UUID id(Sha256 file, String contentPath) {

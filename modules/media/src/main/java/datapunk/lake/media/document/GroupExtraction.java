@@ -3,6 +3,7 @@ package datapunk.lake.media.document;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.model.hash.Sha256;
 import java.io.IOException;
@@ -21,9 +22,14 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the texts of a few documents into a batch. The failure of one does not affect the others. Blocks. */
-record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch batch) {
+record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch batch, CrashGuard guard) {
     private static final Logger LOG = Logger.getLogger(GroupExtraction.class.getName());
     private static final long MAX_BYTES = 256L << 20;
+
+    /** The two steps of a document, as parts for the guard. */
+    private static final int PROVIDING = 0;
+
+    private static final int EXTRACTING = 1;
 
     private record Input(DocumentRow row, Path file, UUID hash) {}
 
@@ -33,7 +39,7 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
         List<Input> inputs = new ArrayList<>();
         for (DocumentRow row : rows) {
             Path file = folder.resolve("f" + inputs.size());
-            attempt(row, () -> provide(row, file)).ifPresent(inputs::add);
+            attempt(row, PROVIDING, () -> provide(row, file)).ifPresent(inputs::add);
         }
         var pdfs = new PdfExtractor(extractor.tools());
         pdfs.prepare(
@@ -64,7 +70,7 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
 
     private void extract(Input input, Callable<Extraction> step) throws IOException, InterruptedException {
         Files.move(input.file(), files.getFolder().resolve(DocumentTools.INPUT), StandardCopyOption.REPLACE_EXISTING);
-        attempt(input.row(), step).ifPresent(read -> store(input.row(), input.hash(), read));
+        attempt(input.row(), EXTRACTING, step).ifPresent(read -> store(input.row(), input.hash(), read));
     }
 
     /** An outdated text is loaded only now, because a list of them could fill the heap. */
@@ -83,9 +89,18 @@ record GroupExtraction(DocumentFiles files, TextExtractor extractor, TextBatch b
         return new Input(row, Files.move(file, target), hash);
     }
 
+    private <T> T runGuarded(DocumentRow row, int part, Callable<T> step) throws Exception {
+        List<T> result = new ArrayList<>();
+        UUID id = new Sha256().add(row.id() + " " + row.bytes()).id();
+        if (!guard.attempt(id, part, () -> result.add(step.call()))) {
+            throw MediaFaults.DAMAGED.exception();
+        }
+        return result.getFirst();
+    }
+
     /** Runs a step, or stores why it has failed. A file on which a parser breaks must not come first in every later run. */
-    private <T> Optional<T> attempt(DocumentRow row, Callable<T> step) throws InterruptedException {
-        var task = new FutureTask<>(step);
+    private <T> Optional<T> attempt(DocumentRow row, int part, Callable<T> step) throws InterruptedException {
+        var task = new FutureTask<>(() -> runGuarded(row, part, step));
         task.run();
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedException();

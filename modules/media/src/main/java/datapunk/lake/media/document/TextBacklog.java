@@ -69,7 +69,7 @@ final class TextBacklog implements AccountLanes.Task {
         }
         try (ExecutorService pool = Executors.newFixedThreadPool(
                 LANES, Thread.ofPlatform().name("document-text").daemon().factory())) {
-            extractAll(owner, batch, new ExecutorCompletionService<>(pool));
+            extractAll(owner, batch, Boolean.TRUE.equals(all), new ExecutorCompletionService<>(pool));
         }
         visited.add(owner);
     }
@@ -88,7 +88,8 @@ final class TextBacklog implements AccountLanes.Task {
                 .toArray(String[]::new);
     }
 
-    private void extractAll(Owner owner, TextBatch batch, ExecutorCompletionService<List<DocumentRow>> work)
+    private void extractAll(
+            Owner owner, TextBatch batch, boolean isRetry, ExecutorCompletionService<List<DocumentRow>> work)
             throws IOException {
         Set<DocumentRow> busy = new HashSet<>();
         try {
@@ -100,7 +101,7 @@ final class TextBacklog implements AccountLanes.Task {
                                     batch.listItems(),
                                     busy.stream().map(row -> row.id().item().item()))))) {
                         busy.addAll(group);
-                        var _ = work.submit(() -> extract(owner, group, batch));
+                        var _ = work.submit(() -> extract(owner, group, batch, isRetry));
                     }
                 }
                 var done = busy.isEmpty() ? null : work.poll(2, TimeUnit.SECONDS);
@@ -140,11 +141,12 @@ final class TextBacklog implements AccountLanes.Task {
         return groups;
     }
 
-    private List<DocumentRow> extract(Owner owner, List<DocumentRow> rows, TextBatch batch)
+    private List<DocumentRow> extract(Owner owner, List<DocumentRow> rows, TextBatch batch, boolean isRetry)
             throws IOException, InterruptedException {
         lanes.acquire();
-        try (var files = new DocumentFiles(workspace, owner)) {
-            new GroupExtraction(files, extractor, batch).run(rows);
+        try (var files = new DocumentFiles(workspace, owner);
+                var guard = workspace.guard(isRetry)) {
+            new GroupExtraction(files, extractor, batch, guard).run(rows);
             return rows;
         } finally {
             lanes.release();

@@ -1,6 +1,7 @@
 package datapunk.lake.media.image;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.media.catalogue.MediaFaults;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -109,7 +111,9 @@ public final class Decoder {
         Process process = builder.start();
         try {
             process.getOutputStream().close();
-            boolean ended = awaitEnd(process, limit, abandoned);
+            var hasEnded = new AtomicBoolean();
+            CrashGuard.pause(() -> hasEnded.set(awaitEnd(process, limit, abandoned)));
+            boolean ended = hasEnded.get();
             try (InputStream in = Files.newInputStream(log)) {
                 String errors = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.ISO_8859_1);
                 if (errors.contains("No space left")) {

@@ -50,6 +50,7 @@ final class ChangedSources {
                     location.length(),
                     location.name(),
                     _ -> Optional.of(ReadOptions.NONE),
+                    Optional.empty(),
                     found -> items.add(found.record()));
         } catch (ZipException | EOFException _) {
             return false;

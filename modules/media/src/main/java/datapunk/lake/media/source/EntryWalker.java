@@ -6,6 +6,7 @@ import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.PeekableInputStream;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.SeekableContainerReader;
+import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TemporaryFolders;
 import datapunk.lake.formats.Workspace;
 import datapunk.lake.formats.WorkspaceException;
@@ -18,6 +19,7 @@ import datapunk.lake.formats.archive.StreamUnpacker;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
 import datapunk.lake.formats.archive.ZipPart;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.objects.Scratch;
 import java.io.BufferedInputStream;
 import java.io.IOError;
@@ -29,6 +31,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
@@ -74,11 +77,14 @@ public final class EntryWalker {
     private final Path folder;
     private final SteadyFile outer;
     private final String outerName;
+    private final SourceGuard crashes;
     private long count;
     private long containedFiles = FIRST_CONTAINED_FILE;
     private long zips = FIRST_OFFICE_FILE;
 
-    private EntryWalker(SteadyFile outer, String outerName, Path folder, Visitor visitor) throws IOException {
+    private EntryWalker(SteadyFile outer, String outerName, Path folder, SourceGuard crashes, Visitor visitor)
+            throws IOException {
+        this.crashes = crashes;
         this.outer = outer;
         this.outerName = outerName;
         this.folder = folder;
@@ -91,9 +97,10 @@ public final class EntryWalker {
      *
      * @param name the name that the file was imported under
      */
-    public static void walk(Path path, String name, Path folder, Visitor visitor) throws IOException {
+    public static void walk(Path path, String name, Path folder, SourceGuard crashes, Visitor visitor)
+            throws IOException {
         try (var file = SteadyFile.open(path)) {
-            var walker = new EntryWalker(file, name, folder, visitor);
+            var walker = new EntryWalker(file, name, folder, crashes, visitor);
             Optional<Zip> zip = directory(file);
             if (zip.isPresent()) {
                 var whole = PeekableInputStream.of(file.stream());
@@ -181,8 +188,20 @@ public final class EntryWalker {
         String path = container.path().isEmpty() ? outerName : container.path();
         var content = new Content(file.stream(), file.size(), path, _ -> false, true, ReadOptions.NONE, "", workspace);
         String prefix = container.path().isEmpty() ? "" : container.path() + "!/";
+        UUID id = crashes.identify(reader, container.path().isEmpty() ? outerName : outerName + "!/" + path);
+        var files = new ContainerReader.Visitor() {
+            @Override
+            public void visit(String name, InputStream bytes) {
+                CrashGuard.pause(() -> visitContained(prefix + name, reader, isInPlace, bytes));
+            }
+
+            @Override
+            public void readPart(long position, Sink.Part<IOException> part) throws IOException {
+                crashes.guard().attempt(id, position, part);
+            }
+        };
         try {
-            reader.extract(content, (name, bytes) -> visitContained(prefix + name, reader, isInPlace, bytes));
+            crashes.guard().attempt(id, () -> reader.extract(content, files));
         } catch (WorkspaceException e) {
             // If this counted as damage, an upload would be deleted without its attachments having been saved.
             throw new UncheckedIOException(e);

@@ -2,11 +2,13 @@ package datapunk.lake.media.source;
 
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.CountingInputStream;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.documents.HashedFile;
 import datapunk.lake.formats.mail.EmlReader;
@@ -58,12 +60,14 @@ public final class ItemFinder {
      *
      * @param bytes its size, or -1 if unknown
      * @param options gives the read options of a format, or nothing to skip that format
+     * @param crashes guards work in the background, which would be repeated after a crash
      */
     public void find(
             InputStream content,
             long bytes,
             String path,
             Function<String, Optional<ReadOptions>> options,
+            Optional<SourceGuard> crashes,
             Consumer<Found> found)
             throws IOException {
         var read = new AtomicLong();
@@ -82,10 +86,13 @@ public final class ItemFinder {
         }
         var ranges = new Ranges(reader.get().format(), found);
         var file = new Content(in, bytes, path, _ -> false, false, chosen.get());
-        if (reader.get() instanceof MediaReader mediaReader && bytes >= 0 && !needsChecksum.test(bytes)) {
-            mediaReader.readMetadata(file, ranges);
+        FilePass pass = reader.get() instanceof MediaReader mediaReader && bytes >= 0 && !needsChecksum.test(bytes)
+                ? mediaReader::readMetadata
+                : reader.get()::read;
+        if (crashes.isPresent()) {
+            crashes.get().guard().read(crashes.get().identify(reader.get(), path), pass, file, ranges, () -> true);
         } else {
-            reader.get().read(file, ranges);
+            pass.read(file, ranges);
         }
         if (bytes < 0) {
             in.transferTo(OutputStream.nullOutputStream());
@@ -151,7 +158,12 @@ public final class ItemFinder {
         public void count(String name, long count) {}
 
         @Override
-        public void reject(String reason, String field, long position, String fragment) {}
+        public void reject(String reason, String field, long position, String fragment) {
+            if (reason.equals(CrashGuard.SET_ASIDE) && last != null && position > last.position()) {
+                end(position);
+                last = null;
+            }
+        }
 
         @Override
         public void partial(String why) {}

@@ -4,11 +4,13 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.archive.ZipPart;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.Source;
 import datapunk.lake.media.source.EntryWalker;
 import datapunk.lake.media.source.ItemFinder;
+import datapunk.lake.media.source.SourceGuard;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Texts;
@@ -135,10 +137,11 @@ final class ImportScan {
         UUID[] ids = found.stream().map(Source::id).toArray(UUID[]::new);
         Set<UUID> done =
                 Set.copyOf(catalogue.read("scan_done_sources", row -> row.getUUID(0), owner.shard(), importId, ids));
-        try (Scratch scratch = workspace.scratch()) {
+        try (Scratch scratch = workspace.scratch();
+                CrashGuard guard = workspace.guard(false)) {
             for (Source source : found) {
                 if (!done.contains(source.id())) {
-                    scan(source, scratch.path());
+                    scan(source, scratch.path(), SourceGuard.of(guard, source));
                 }
             }
         }
@@ -163,7 +166,7 @@ final class ImportScan {
         }
     }
 
-    private void scan(Source source, Path folder) throws IOException {
+    private void scan(Source source, Path folder, SourceGuard crashes) throws IOException {
         List<Line> lines = lines(source.name());
         List<String> names = Stream.concat(
                         Stream.of(source.name()), lines.stream().flatMap(line -> line.otherNames().stream()))
@@ -172,11 +175,11 @@ final class ImportScan {
         var any = new AtomicBoolean();
         try (LocalCopy copy = workspace.sources().fetch(source)) {
             for (String name : names) {
-                EntryWalker.walk(copy.path(), source.name(), folder, (entry, content) -> {
+                EntryWalker.walk(copy.path(), source.name(), folder, crashes, (entry, content) -> {
                     String path = entry.path().isEmpty() ? name : name + "!/" + entry.path();
                     Function<String, Optional<ReadOptions>> options =
                             format -> options(lines, entry.container().orElse(format), path);
-                    finder.find(content, entry.bytes(), path, options, found -> {
+                    finder.find(content, entry.bytes(), path, options, Optional.of(crashes), found -> {
                         any.set(true);
                         add(source, entry, found);
                     });

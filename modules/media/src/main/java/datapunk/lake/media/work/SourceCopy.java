@@ -1,11 +1,13 @@
 package datapunk.lake.media.work;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.Source;
 import datapunk.lake.media.image.MetadataEraser;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.source.EntryWalker;
+import datapunk.lake.media.source.SourceGuard;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.Scratch;
@@ -87,6 +89,7 @@ final class SourceCopy {
         }
         try (var writer = new CopyWriter(workspace, owner);
                 Scratch scratch = workspace.scratch();
+                CrashGuard guard = workspace.guard(false);
                 LocalCopy local = workspace.sources().fetch(source)) {
             if (source.origin() == Source.Origin.COPY) {
                 try (var content = new BufferedInputStream(Files.newInputStream(local.path()))) {
@@ -97,6 +100,7 @@ final class SourceCopy {
                         local.path(),
                         source.name(),
                         scratch.path(),
+                        SourceGuard.of(guard, source),
                         (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
             }
             plainFiles.skipBefore(Long.MAX_VALUE);

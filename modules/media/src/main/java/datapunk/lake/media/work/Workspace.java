@@ -6,6 +6,8 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.photos.PhotoFilesApi;
+import datapunk.lake.formats.crash.CrashGuard;
+import datapunk.lake.formats.crash.CrashJournal;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.source.FileCache;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 
 /**
  * What all parts of the module work with.
@@ -41,6 +44,15 @@ public record Workspace(
     /** A new temporary folder. */
     public Scratch scratch() throws IOException {
         return Scratch.create(sources.stores().temporary(), 0, "media");
+    }
+
+    /** Guards this thread's reading of outside files against crashes. With {@code retries}, nothing is skipped at first. */
+    public CrashGuard guard(boolean retries) {
+        return new CrashGuard(
+                CrashJournal.in(sources.stores().temporary()),
+                UUID.randomUUID(),
+                retries,
+                e -> e instanceof FaultException || e instanceof CancellationException);
     }
 
     /** Makes a call and waits for it. */

@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.formats.crash.CrashGuard;
+import datapunk.lake.formats.crash.CrashJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +27,18 @@ final class EntryWalkerTest {
     private Path folder;
 
     /** The attachment is too large to wait in memory. */
+    private SourceGuard crashes;
+
+    @BeforeEach
+    void guard() {
+        crashes = new SourceGuard(new CrashGuard(CrashJournal.in(folder), UUID.randomUUID(), false, _ -> false), "");
+    }
+
+    @AfterEach
+    void close() {
+        crashes.guard().close();
+    }
+
     private Path writeNotebook() throws IOException {
         String data = Base64.getMimeEncoder().encodeToString(new byte[LARGE]);
         return Files.writeString(
@@ -35,7 +52,7 @@ final class EntryWalkerTest {
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
         List<Long> waiting = new ArrayList<>();
 
-        EntryWalker.walk(writeNotebook(), "a.enex", scratch, (entry, _) -> {
+        EntryWalker.walk(writeNotebook(), "a.enex", scratch, crashes, (entry, _) -> {
             if (entry.container().isPresent()) {
                 try (Stream<Path> files = Files.walk(scratch)) {
                     files.filter(Files::isRegularFile)
@@ -53,6 +70,7 @@ final class EntryWalkerTest {
         Path notebook = writeNotebook();
 
         assertThrows(
-                IOException.class, () -> EntryWalker.walk(notebook, "a.enex", folder.resolve("missing"), (_, _) -> {}));
+                IOException.class,
+                () -> EntryWalker.walk(notebook, "a.enex", folder.resolve("missing"), crashes, (_, _) -> {}));
     }
 }
