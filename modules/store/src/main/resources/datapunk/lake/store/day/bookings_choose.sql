@@ -6,6 +6,7 @@ with streams as materialized (
 ), versions as materialized (
     select v.*, row_number() over (order by is_complete, stated_at nulls first, is_cancelled, stated, email, payload, t, id) as rank
     from (select s.kind, i.stream, i.t, i.id, i.payload, i.replaced_by, i.stated, a.email, a.reference, a."bookingType" as type,
+                 case when isfinite(i.t) then (extract(epoch from i.t) * 1000000)::bigint end as micros,
                  a."from" || ' ' || a."to" as route, a.format = 'pkpass' as is_pass, a."cancelledBy" as cancelled_by,
                  coalesce(a.series, i.id::text) collate "C" as series, a.leg, a."senderDomain" as domain,
                  a."statedAt" collate "C" as stated_at,
@@ -48,13 +49,14 @@ with streams as materialized (
     -- Time is cut into slots as long as that period. The period then consists of the start of one slot and the end of the
     -- one before, so two running maxima, one in each direction, find the newest markup without comparing pairs.
     select rank, is_pass, route, type, k.name collate "C" as name, k.needs_no_route, direction, x.at,
-           floor(x.at / (2 * k.reach + 1)) as slot
+           x.at / (2 * k.reach + 1) as slot
     from versions,
-         lateral (values ('route ' || route, 14 * 3600e6, false), ('email ' || email, 3 * 3600e6, type = 'flight'),
-                         ('reference ' || reference, 3 * 3600e6, type = 'flight')) k(name, reach, needs_no_route),
+         lateral (values ('route ' || route, 14 * 3600000000, false), ('email ' || email, 3 * 3600000000, type = 'flight'),
+                         ('reference ' || reference, 3 * 3600000000, type = 'flight')) k(name, reach, needs_no_route),
          (values (1), (-1)) d(direction),
-         lateral (select direction * extract(epoch from t) * 1000000 + case when is_pass then k.reach else 0 end as at) x
-    where counts and isfinite(t) and (is_pass or not is_pass and is_complete) and type is not null and k.name is not null
+         -- In microseconds, shifted so that it is positive.
+         lateral (select 1e18::bigint + direction * micros + case when is_pass then k.reach else 0 end as at) x
+    where counts and micros is not null and (is_pass or not is_pass and is_complete) and type is not null and k.name is not null
       and (select bool_or(is_pass) and not bool_and(is_pass) from versions)
 ), passes as (
     select rank, is_pass,
