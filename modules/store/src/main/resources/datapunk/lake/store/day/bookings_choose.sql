@@ -54,8 +54,8 @@ with streams as materialized (
          lateral (values ('route ' || route, 14 * 3600000000, false), ('email ' || email, 3 * 3600000000, type = 'flight'),
                          ('reference ' || reference, 3 * 3600000000, type = 'flight')) k(name, reach, needs_no_route),
          (values (1), (-1)) d(direction),
-         -- In microseconds, shifted so that it is positive.
-         lateral (select 1e18::bigint + direction * micros + case when is_pass then k.reach else 0 end as at) x
+         -- In microseconds, shifted by whole slots so that it is positive.
+         lateral (select 50000000 * (2 * k.reach + 1) + direction * micros + case when is_pass then k.reach else 0 end as at) x
     where counts and micros is not null and (is_pass or not is_pass and is_complete) and type is not null and k.name is not null
       and (select bool_or(is_pass) and not bool_and(is_pass) from versions)
 ), passes as (
