@@ -73,7 +73,10 @@ final class SyncImports implements Closeable {
         }
     }
 
-    List<String> importFiles(List<SyncTarget.NamedFile> files) {
+    /** An import, and the keys of its originals. */
+    record StartedImport(UUID id, List<String> originals) {}
+
+    StartedImport start(List<SyncTarget.NamedFile> files) {
         List<IngestApi.InputPath> inputs;
         try {
             inputs = storeOriginals(files);
@@ -83,19 +86,36 @@ final class SyncImports implements Closeable {
         var start = new IngestApi.StartImport(
                 owner, inputs, false, true, Set.of(), FileOptions.NONE, Optional.of(connection));
         UUID id = Job.await(() -> bus.ask(IngestApi.START, start)).id();
+        return new StartedImport(
+                id, inputs.stream().map(input -> OriginalsApi.key(input.path())).toList());
+    }
+
+    /** Waits for an import, and fails unless it has read all its files. */
+    void finish(UUID id) {
         awaitUnfinished();
-        Ledger ledger = Job.await(() -> bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(owner, id)));
+        Ledger ledger = readLedger(id);
         if (ledger.status() == Ledger.Status.CANCELLED) {
             // Otherwise the next attempt would overrule the user a minute later.
             table.write(sql -> sql.update("pause", true, owner.shard(), connection));
         }
-        boolean isDone = ledger.status() == Ledger.Status.DONE
-                && ledger.files().stream().allMatch(line -> line.status() == Ledger.Status.DONE);
-        if (!isDone) {
+        if (!isDone(ledger)) {
             throw SyncFailure.SYNC_NOT_STORED.because(
                     "The import did not finish. Its report in the list of imports says why.");
         }
-        return inputs.stream().map(input -> OriginalsApi.key(input.path())).toList();
+    }
+
+    /** Whether an import of this connection has read all its files, and has not been undone. */
+    boolean isDone(UUID id) {
+        return list("imports").contains(id) && isDone(readLedger(id));
+    }
+
+    private static boolean isDone(Ledger ledger) {
+        return ledger.status() == Ledger.Status.DONE
+                && ledger.files().stream().allMatch(line -> line.status() == Ledger.Status.DONE);
+    }
+
+    private Ledger readLedger(UUID id) {
+        return Job.await(() -> bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(owner, id)));
     }
 
     private List<IngestApi.InputPath> storeOriginals(List<SyncTarget.NamedFile> files) throws IOException {

@@ -21,12 +21,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.logging.Logger;
 import org.apache.commons.io.function.IOFunction;
 
@@ -34,6 +36,9 @@ import org.apache.commons.io.function.IOFunction;
 final class SyncRun implements SyncTarget {
     private static final Logger LOG = Logger.getLogger(SyncRun.class.getName());
     private static final int MAX_SILENT_SECONDS = 15 * 60;
+
+    /** The key of the cursor that holds those of a running import. */
+    private static final String PENDING = "pending-import";
 
     private final StoredConnection connection;
     private final int shard;
@@ -92,6 +97,7 @@ final class SyncRun implements SyncTarget {
                 return writeIfCurrent("removed", shard, connection.id());
             }
             imports.awaitUnfinished();
+            settlePending();
             ConnectionSettings settings = connection
                     .decrypt(table.cipher())
                     .orElseThrow(() -> SyncFailure.SECRET_NEEDED.because(SecretCipher.KEY_MISSING));
@@ -166,9 +172,29 @@ final class SyncRun implements SyncTarget {
     }
 
     @Override
-    public List<String> importFiles(List<NamedFile> files) {
+    public void importFiles(List<NamedFile> files, Function<List<String>, Map<String, String>> cursors) {
         write("progress", progress.map(JsonArray::encode), shard, connection.id());
-        return imports.importFiles(files);
+        SyncImports.StartedImport started = imports.start(files);
+        Map<String, String> changes = new HashMap<>(cursors.apply(started.originals()));
+        var pending = JsonObject.of("import", started.id().toString(), "epoch", epoch(), "cursors", changes);
+        saveCursors(Map.of(PENDING, pending.encode()));
+        imports.finish(started.id());
+        changes.put(PENDING, "");
+        saveCursors(changes);
+    }
+
+    /** Saves the cursors of an import that has outlived its sync, if it has succeeded. */
+    private void settlePending() {
+        String stored = readCursors(PENDING).get(PENDING);
+        if (stored != null) {
+            var pending = new JsonObject(stored);
+            Map<String, String> changes = new HashMap<>(Map.of(PENDING, ""));
+            if (pending.getInteger("epoch") == epoch()
+                    && imports.isDone(UUID.fromString(pending.getString("import")))) {
+                pending.getJsonObject("cursors").forEach(one -> changes.put(one.getKey(), (String) one.getValue()));
+            }
+            saveCursors(changes);
+        }
     }
 
     @Override

@@ -55,7 +55,7 @@ class SyncImportsTest {
                 () -> {})) {
             var fetched =
                     List.of(new SyncTarget.NamedFile(Files.write(imports.createFile(), new byte[41]), "emails.mbox"));
-            assertTrue(assertThrows(FaultException.class, () -> imports.importFiles(fetched))
+            assertTrue(assertThrows(FaultException.class, () -> imports.start(fetched))
                     .fault()
                     .detail()
                     .contains("quota"));

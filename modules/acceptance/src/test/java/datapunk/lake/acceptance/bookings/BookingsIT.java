@@ -20,14 +20,21 @@ import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.bus.store.ItemId;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -224,6 +231,48 @@ class BookingsIT {
                 user.get("/api/summary").getJsonObject("features"));
         load(CONFIRMATION);
         assertEquals(CONFIRMED, describe(user));
+    }
+
+    /** The rides are spread over all times of day, because the query cuts time into slots. */
+    @Test
+    void aPassGivesWayToMarkupOfItsRouteWithinFourteenHours() throws IOException {
+        int[] offsets = {-841, -840, -300, 0, 300, 840, 841};
+        List<String> emails = new ArrayList<>();
+        for (int ride = 0; ride < 10 * offsets.length; ride++) {
+            Instant start = Instant.parse("2024-01-01T00:00:00Z").plus(Duration.ofMinutes(4441L * ride));
+            emails.add(writeTicket(ride, start, start.plus(Duration.ofMinutes(offsets[ride % offsets.length]))));
+        }
+        load(emails.toArray(String[]::new));
+        assertEquals(70 + 20, user.get("/api/bookings").getInteger("total"));
+    }
+
+    private static String writeTicket(int number, Instant start, Instant startOfPass) throws IOException {
+        var pass = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(pass)) {
+            zip.putNextEntry(new ZipEntry("pass.json"));
+            zip.write("""
+                    {"formatVersion": 1, "passTypeIdentifier": "rail", "serialNumber": "%d", "relevantDate": "%s",
+                     "boardingPass": {"transitType": "PKTransitTypeTrain"},
+                     "semantics": {"departureStationName": "Ulm", "destinationStationName": "Kiel"}}
+                    """.formatted(number, startOfPass).getBytes(StandardCharsets.UTF_8));
+        }
+        return """
+                Subject: Ticket %1$d
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+                Content-Type: text/html
+
+                <script type="application/ld+json">{"@type": "TrainReservation", "reservationNumber": "RAIL%1$d",
+                "reservationFor": {"departureTime": "%2$s", "departureStation": {"name": "Ulm"},
+                "arrivalStation": {"name": "Kiel"}}, "@context": "http://schema.org"}</script>
+                --b
+                Content-Type: application/vnd.apple.pkpass
+                Content-Transfer-Encoding: base64
+
+                %3$s
+                --b--
+                """.formatted(number, start, Base64.getMimeEncoder().encodeToString(pass.toByteArray()));
     }
 
     @Test

@@ -226,15 +226,19 @@ final class ChangeSet {
         for (PartWriter file : written.keySet()) {
             files.add(file.finish());
         }
-        if (!files.isEmpty()) {
-            Iterator<String> originals = target.importFiles(files).iterator();
-            for (Map<String, PartCursor> parts : written.values()) {
-                String original = originals.next();
-                parts.forEach((key, stored) ->
-                        cursors.put(PREFIX + key, stored.withOriginal(original).format()));
-            }
+        if (files.isEmpty()) {
+            target.saveCursors(cursors);
+        } else {
+            target.importFiles(files, keys -> {
+                Iterator<String> originals = keys.iterator();
+                for (Map<String, PartCursor> parts : written.values()) {
+                    String original = originals.next();
+                    parts.forEach((key, stored) -> cursors.put(
+                            PREFIX + key, stored.withOriginal(original).format()));
+                }
+                return cursors;
+            });
         }
-        target.saveCursors(cursors);
         target.reportCounts(counts);
         if (lacksOriginal) {
             throw SyncFailure.SYNC_NOT_STORED.because(

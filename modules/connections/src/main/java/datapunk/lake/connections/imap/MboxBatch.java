@@ -170,13 +170,14 @@ final class MboxBatch implements Closeable {
             full.truncate(complete);
         }
         budget.save();
-        if (complete > 0) {
-            target.importFiles(List.of(new SyncTarget.NamedFile(path, "emails.mbox")));
-        }
         Map<String, String> changes = new HashMap<>(seen.encodeAdded());
         cursors.forEach((folder, cursor) -> changes.put(folder, cursor.encode()));
         changes.entrySet().removeAll(stored.entrySet());
-        target.saveCursors(changes);
+        if (complete > 0) {
+            target.importFiles(List.of(new SyncTarget.NamedFile(path, "emails.mbox")), _ -> changes);
+        } else {
+            target.saveCursors(changes);
+        }
         changes.keySet().retainAll(cursors.keySet());
         stored.putAll(changes);
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.commons.io.function.IOFunction;
 
 /** The lake during one sync. The thread is interrupted once the user has paused, changed or removed the connection. */
@@ -23,8 +24,13 @@ public interface SyncTarget {
     /** Creates an empty file, which is deleted after the sync. */
     Path createFile() throws IOException;
 
-    /** Moves files among the kept originals, imports them together and waits for that. It returns the keys of the originals. */
-    List<String> importFiles(List<NamedFile> files) throws IOException;
+    /**
+     * Moves files among the kept originals, imports them together and then saves their cursors. If the process dies
+     * meanwhile, the next sync saves them, so that it does not fetch again what may have crashed the lake.
+     *
+     * @param cursors gets the keys of the originals, in the order of the files
+     */
+    void importFiles(List<NamedFile> files, Function<List<String>, Map<String, String>> cursors) throws IOException;
 
     /** Opens an original, unless it has been deleted, as it is by an undo. */
     Optional<InputStream> openOriginal(String key) throws IOException;

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.commons.io.function.IOFunction;
 
 /** A lake that keeps its cursors, originals and counts in memory. */
@@ -63,7 +64,8 @@ public final class MemoryTarget implements SyncTarget {
     }
 
     @Override
-    public List<String> importFiles(List<NamedFile> files) throws IOException {
+    public void importFiles(List<NamedFile> files, Function<List<String>, Map<String, String>> changes)
+            throws IOException {
         if (failsToImport) {
             throw new IOException("The import failed.");
         }
@@ -73,7 +75,7 @@ public final class MemoryTarget implements SyncTarget {
             keys.add("original" + imported.size());
             originals.put(keys.getLast(), imported.getLast());
         }
-        return keys;
+        saveCursors(changes.apply(keys));
     }
 
     @Override
