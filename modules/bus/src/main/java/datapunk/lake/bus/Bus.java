@@ -138,7 +138,10 @@ public final class Bus {
             return known;
         }
         if (error instanceof ReplyException r && r.failureType() == ReplyFailure.TIMEOUT) {
-            return new Fault(Fault.Category.CAPACITY, "timeout", "No response from " + address + " in time. Try again.")
+            return new Fault(
+                            Fault.Category.CAPACITY,
+                            "timeout",
+                            "The lake took too long to respond (" + address + "). Try again.")
                     .exception();
         }
         if (error instanceof ReplyException r && r.failureType() == ReplyFailure.NO_HANDLERS) {

@@ -128,8 +128,8 @@ final class ImmichVerticle extends VerticleBase {
         return servers.of(asset.owner())
                 .compose(server -> client.faces(server, asset.id()))
                 .timeout(FACES_SECONDS, TimeUnit.SECONDS)
-                .map(reply -> reply.map(AssetFaces::read).orElse(AssetFaces.NONE))
-                .otherwise(AssetFaces.NONE)
+                .map(reply -> Optional.of(reply.map(AssetFaces::read).orElse(AssetFaces.NONE)))
+                .otherwise(Optional.empty())
                 .map(ImmichApi.Faces::new);
     }
 

@@ -17,6 +17,8 @@ import datapunk.lake.bus.indexes.IndexJob.State;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.indexes.IndexesApi.Overview;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.media.DocumentApi;
+import datapunk.lake.bus.media.PendingTexts;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.ingest.IngestModule;
@@ -29,6 +31,7 @@ import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestHome;
 import datapunk.lake.testkit.TestServers;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +82,7 @@ final class IndexLake {
                 new SearchModule(vertx, bus, database.url(), new SearchConfig(data, false, "", Map.of())),
                 new IndexesModule(
                         vertx, bus, database.url(), () -> Instant.now().plus(ahead)));
+        bus.answer(DocumentApi.PENDING, _ -> Future.succeededFuture(PendingTexts.NONE));
         modules.forEach(module -> module.start().await());
         bus.subscribe(IngestApi.FINISHED, event -> finished.add(event.ledger()));
         owner = ask(StoreApi.CREATE_ACCOUNT, new StoreApi.CreateAccount("owner", "0".repeat(64)))

@@ -170,7 +170,7 @@ final class MediaVerticle extends VerticleBase {
                         () -> run(readers, () -> files.describe(item))));
         answerViewer();
         answerBackgroundWork();
-        documents.answer(readers, decoders);
+        documents.answer(readers, decoders, () -> maintenance.ownProblem().isPresent());
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.OPEN_WHOLE, item -> run(readers, () -> files.open(item, true)));
         bus.answer(MediaApi.LIST_FILES, asked -> run(readers, () -> files.list(asked)));

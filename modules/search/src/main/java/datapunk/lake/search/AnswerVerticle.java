@@ -1,7 +1,6 @@
 package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.search.AnswersApi;
 import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
@@ -26,12 +25,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Answers {@link AnswersApi} and {@link BrowseApi} on threads of its own, so that a slow answer holds up no other search. */
 final class AnswerVerticle extends VerticleBase {
-    private static final Logger LOG = Logger.getLogger(AnswerVerticle.class.getName());
     private static final int THREADS = 3;
 
     /** How long a search waits for its answer. This is longer than both wait for the index. */
@@ -93,20 +89,16 @@ final class AnswerVerticle extends VerticleBase {
         }
         boolean mayLoad = PhotoCountReader.mayApply(search.text())
                 && accounts.of(search.owner()).photos().mayNeedLoading();
-        var ifLate = new AtomicReference<>(SearchAnswer.NONE);
+        long seconds =
+                request.waits() ? AnswersApi.LONG_WAIT.toSeconds() : mayLoad ? WAIT_SECONDS_FOR_MODEL : WAIT_SECONDS;
+        var ifLate = new AtomicReference<>(SearchAnswer.NONE.with(AnswersApi.AnswerProblem.LATE));
         Future<SearchAnswer> answer = work.submit(
                 new Asker(search.owner(), search.allowed(), search.zone(), request.generation()),
                 data -> new TypedQuestion(data, search.text()).answer(ifLate::set));
-        return answer.timeout(mayLoad ? WAIT_SECONDS_FOR_MODEL : WAIT_SECONDS, TimeUnit.SECONDS)
-                .otherwise(failure -> {
-                    if (failure instanceof TimeoutException) {
-                        return Objects.requireNonNull(ifLate.get());
-                    }
-                    if (!(failure instanceof FaultException)) {
-                        LOG.log(Level.SEVERE, "event=answer-failed", failure);
-                    }
-                    return SearchAnswer.NONE;
-                });
+        return answer.timeout(seconds, TimeUnit.SECONDS)
+                .recover(failure -> failure instanceof TimeoutException
+                        ? Future.succeededFuture(Objects.requireNonNull(ifLate.get()))
+                        : Future.failedFuture(failure));
     }
 
     @Override

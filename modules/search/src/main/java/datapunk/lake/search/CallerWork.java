@@ -36,7 +36,9 @@ record CallerWork(Bus bus, Accounts accounts, MoneyQueries money, RequestThreads
                         account.index(),
                         account.rosters(),
                         account.photos(),
-                        () -> account.money().read(money, asker.owner(), scope),
+                        () -> account.money().all().read(money, asker.owner(), scope),
+                        () -> account.money().bookings().read(money, asker.owner(), scope),
+                        () -> account.money().orders().read(money, asker.owner(), scope),
                         account.totals()));
     }
 }

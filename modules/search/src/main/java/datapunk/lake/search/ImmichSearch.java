@@ -14,12 +14,15 @@ import datapunk.lake.search.query.Search;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds photos through Immich. It reads the index before and after asking, and holds no thread or snapshot between. */
 record ImmichSearch(Bus bus, Accounts accounts, RequestThreads threads) {
     private interface Step<T> {
         T run(PhotoCandidates candidates) throws IOException;
     }
+
+    private record Plan(Optional<ImmichApi.SearchPhotos> request, boolean isIndexing) {}
 
     Future<FoundPhotos> search(FindPhotos request) {
         SearchRequest search = request.search();
@@ -28,22 +31,28 @@ record ImmichSearch(Bus bus, Accounts accounts, RequestThreads threads) {
         return bus.ask(ImmichApi.STATUS, new ImmichApi.ReadStatus(search.owner()))
                 .compose(status -> {
                     if (!status.smartSearch()) {
-                        return replyEmpty(State.OFF);
+                        return replyEmpty(State.OFF, false);
                     }
-                    return submit(search, scope, candidates -> candidates.plan(request.language()))
-                            .compose(plan ->
-                                    plan.isPresent() ? ask(search, plan.get(), scope) : replyEmpty(State.SKIPPED));
+                    return submit(
+                                    search,
+                                    scope,
+                                    candidates ->
+                                            new Plan(candidates.plan(request.language()), candidates.isIndexing()))
+                            .compose(plan -> plan.request()
+                                    .map(photos -> ask(search, photos, plan.isIndexing(), scope))
+                                    .orElseGet(() -> replyEmpty(State.SKIPPED, plan.isIndexing())));
                 });
     }
 
-    private Future<FoundPhotos> ask(SearchRequest search, ImmichApi.SearchPhotos plan, RequestScope scope) {
+    private Future<FoundPhotos> ask(
+            SearchRequest search, ImmichApi.SearchPhotos plan, boolean isIndexing, RequestScope scope) {
         return bus.ask(ImmichApi.SEARCH, plan, scope)
                 .compose(ranked -> submit(search, scope, candidates -> candidates.load(ranked.photos())))
-                .map(hits -> new FoundPhotos(State.SEARCHED, plan.subject(), hits));
+                .map(hits -> new FoundPhotos(State.SEARCHED, plan.subject(), hits, isIndexing));
     }
 
-    private static Future<FoundPhotos> replyEmpty(State state) {
-        return Future.succeededFuture(new FoundPhotos(state, "", List.of()));
+    private static Future<FoundPhotos> replyEmpty(State state, boolean isIndexing) {
+        return Future.succeededFuture(new FoundPhotos(state, "", List.of(), isIndexing));
     }
 
     private <T> Future<T> submit(SearchRequest search, RequestScope scope, Step<T> step) {

@@ -15,12 +15,13 @@ import datapunk.lake.search.expense.SpendingReport;
 import datapunk.lake.search.payment.PaymentQueries;
 import datapunk.lake.search.spending.MoneyQueries;
 import datapunk.lake.search.spending.PaymentLinkReader;
+import datapunk.lake.search.subject.CallerData;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Answers {@link PaymentApi}, {@link SpendingApi} and {@link BookingApi}. */
 final class PaymentVerticle extends VerticleBase {
@@ -44,10 +45,10 @@ final class PaymentVerticle extends VerticleBase {
         bus.answer(
                 SpendingApi.ADD_UP,
                 request -> work.submit(request.asker(), data -> SpendingReport.addUp(data, request)));
-        bus.answer(SpendingApi.LINKS, request -> readLinks(request.asker(), reader -> reader.read(request.payment())));
+        bus.answer(SpendingApi.LINKS, this::readPayment);
         bus.answer(
                 SpendingApi.CHECK,
-                request -> readLinks(request.asker(), reader -> {
+                request -> readLinks(request.asker(), (reader, _) -> {
                     request.edits().forEach(reader::check);
                     return new Done();
                 }));
@@ -57,7 +58,7 @@ final class PaymentVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    /** Payments that are too many to be linked are still listed, without their roles. */
+    /** Payments that are too many to be linked are still listed, with a notice instead of their roles. */
     private Future<PaymentApi.PaymentList> list(PaymentApi.ListPayments request) {
         RequestScope scope = RequestScope.current();
         return work.submit(
@@ -70,15 +71,21 @@ final class PaymentVerticle extends VerticleBase {
                         .submit(
                                 request.owner(),
                                 scope,
-                                _ -> payments.list(request, id -> records.flatMap(all -> all.findRole(id)))));
+                                _ -> payments.list(request, id -> records.flatMap(all -> all.findRole(id))))
+                        .map(list -> records.isPresent() ? list : list.withNotice(MoneyQueries.TOO_MANY.detail())));
     }
 
-    private <T> Future<T> readLinks(Asker asker, Function<PaymentLinkReader, T> query) {
+    private Future<SpendingApi.PaymentLinks> readPayment(SpendingApi.ReadLinks request) {
+        return readLinks(
+                request.asker(), (reader, data) -> reader.read(request.payment(), data.hasPendingAttachments()));
+    }
+
+    private <T> Future<T> readLinks(Asker asker, BiFunction<PaymentLinkReader, CallerData, T> query) {
         RequestScope scope = RequestScope.current();
         return work.submit(
                 asker,
                 data -> query.apply(
-                        new PaymentLinkReader(asker, data.readMoney(), new ExpensePlaces(data), money, scope)));
+                        new PaymentLinkReader(asker, data.readMoney(), new ExpensePlaces(data), money, scope), data));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package datapunk.lake.search;
 
+import datapunk.lake.bus.media.PendingTexts;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.model.Owner;
@@ -15,12 +16,14 @@ import java.util.BitSet;
 /** Compares an account's index and embeddings with the database. */
 final class StatusReader {
     private static final Duration LOAD_LIMIT = Duration.ofMillis(500);
+    private static final String TEXTS_STOPPED =
+            "Documents and attachments cannot be read at the moment. The status of the lake says why.";
 
     private StatusReader() {}
 
     /**
-     * Removed text that is still in a file or an embedding counts as pending, and so does a model that is loading. The
-     * hint is shown if nothing fails.
+     * Removed text that is still in a file or an embedding counts as pending, and so do a text that is not extracted yet
+     * and a model that is loading. The hint is shown if nothing fails.
      */
     static SearchStatus read(Accounts accounts, Owner owner, String hint) throws IOException {
         return accounts.getModel().use(owner, (vectors, embedder) -> read(accounts.of(owner), vectors, embedder, hint));
@@ -29,6 +32,7 @@ final class StatusReader {
     private static SearchStatus read(Accounts.Account account, AccountVectors vectors, Embedder embedder, String hint)
             throws IOException {
         AccountVectors.Loaded loaded = vectors.refresh(account.index().isFarBehind() ? Duration.ZERO : LOAD_LIMIT);
+        PendingTexts texts = account.index().countPendingTexts();
         try (IndexSnapshot snapshot = account.index().forBackground()) {
             State state = embedder.state(loaded.isEnabled());
             Progress progress = state != State.ON && loaded.stored().isEmpty()
@@ -43,10 +47,11 @@ final class StatusReader {
             // Read last, so that its index is at least as new as the one that is reported as settled.
             AccountPhotos.Progress photos = account.photos().readProgress(account.index());
             boolean isErasing = (hasLeftovers && !isOn) || photos.hasLeftovers();
-            long words = Math.max(snapshot.head().backlog(), !isSettled || isErasing ? 1 : 0);
+            long words = Math.max(snapshot.head().backlog() + texts.count(), !isSettled || isErasing ? 1 : 0);
+            String problem = account.index().words().problem();
             return new SearchStatus(
                     new SearchStatus.Words(
-                            snapshot.items(), words, account.index().words().problem()),
+                            snapshot.items(), words, problem.isEmpty() && texts.hasStopped() ? TEXTS_STOPPED : problem),
                     new SearchStatus.Meaning(
                             state,
                             state == State.UNAVAILABLE ? embedder.problem() : hint,

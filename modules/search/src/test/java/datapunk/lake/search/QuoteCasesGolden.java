@@ -3,7 +3,9 @@ package datapunk.lake.search;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.QuestionReply;
 import datapunk.lake.bus.search.QuotesApi.Quote;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
@@ -45,8 +47,11 @@ class QuoteCasesGolden {
             for (JsonObject one : questions) {
                 Request request = Request.automatic(owner, one.getString("q")).zone(cases.getString("zone"));
                 String expected = one.getJsonObject("expect").getString("quote");
-                List<Quote> quotes = lake.ask(QuotesApi.FIND, request.build()).quotes();
-                assertTrue(QuotesApi.areWanted(lake.interpret(request)), one.encode());
+                var question = new AnswersApi.Interpret(request.build(), 0, true);
+                List<Quote> quotes = QuestionReply.ask(lake.bus, question, true, true, RequestScope.NONE)
+                        .await()
+                        .quotes()
+                        .quotes();
                 assertTrue(quotes.stream().anyMatch(quote -> quote.text().contains(expected)), one + " " + quotes);
             }
         }

@@ -6,18 +6,19 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.media.DocumentApi;
+import datapunk.lake.bus.media.PendingTexts;
 import datapunk.lake.bus.search.AnswersApi;
-import datapunk.lake.bus.search.AnswersApi.Asker;
 import datapunk.lake.bus.search.AnswersApi.Outcome;
-import datapunk.lake.bus.search.AnswersApi.Reason;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
-import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.trace.Tracing;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
 import datapunk.lake.embedding.ModelHub;
@@ -31,6 +32,7 @@ import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.TestDatabase;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -39,9 +41,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
@@ -53,7 +55,11 @@ final class SearchLake implements AutoCloseable {
     final Path data;
 
     private final Vertx vertx = Vertx.vertx();
-    final Bus bus = Bus.of(vertx);
+    final Bus bus;
+
+    /** What the media module, which this lake lacks, replies about the accounts that have pending texts. */
+    final Map<Owner, Future<PendingTexts>> pendingTexts = new ConcurrentHashMap<>();
+
     private final List<LakeModule> modules;
     private final BlockingQueue<Ledger> finished = new LinkedBlockingQueue<>();
     private SearchModule search;
@@ -64,6 +70,14 @@ final class SearchLake implements AutoCloseable {
     PublishedModel published = PublishedModel.MULTILINGUAL;
 
     SearchLake(TestDatabase database, Path data, boolean meaning) {
+        this(database, data, meaning, ResultMemory.withDefaults());
+    }
+
+    SearchLake(TestDatabase database, Path data, boolean meaning, ResultMemory results) {
+        bus = Bus.of(vertx, Tracing.OFF, results);
+        bus.answer(
+                DocumentApi.PENDING,
+                account -> pendingTexts.getOrDefault(account.owner(), Future.succeededFuture(PendingTexts.NONE)));
         this.database = database;
         this.data = data;
         data.toFile().mkdirs();
@@ -143,21 +157,13 @@ final class SearchLake implements AutoCloseable {
         }
     }
 
-    /** Asks for the answer above a search, and for a late one again as the page does. */
+    /** Asks for the answer above a search, however long it takes. */
     Outcome answer(Request request) {
-        SearchRequest search = request.build();
-        Outcome outcome = interpret(request).outcome();
-        var asker = new Asker(search.owner(), search.allowed(), search.zone(), 0);
-        return outcome.unanswered()
-                .filter(late -> late.reason() == Reason.LATE)
-                .map(late -> ask(
-                        AnswersApi.COMPUTE,
-                        new AnswersApi.Compute(asker, late.interpretation(), 0, OptionalInt.empty())))
-                .orElse(outcome);
+        return interpret(request).outcome();
     }
 
     AnswersApi.SearchAnswer interpret(Request request) {
-        return ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request.build(), 0));
+        return ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request.build(), 0, true));
     }
 
     SearchResults searchOnce(Request request) {

@@ -128,7 +128,7 @@ class TypedQuestionsIT {
     void namesTheWordsThatAreNotUnderstoodAndAQuestionThatHasAnAnswer(String question, String words, String nearest) {
         var expected = new NotUnderstood(List.of(words.split(" ")), nearest);
         assertEquals(
-                new SearchAnswer(SearchAnswer.NONE.outcome(), List.of(), "", Optional.of(expected)), ask(question));
+                new SearchAnswer(Outcome.NONE, List.of(), "", Optional.of(expected), Optional.empty()), ask(question));
     }
 
     @Test

@@ -1496,6 +1496,7 @@ paths:
         - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
         - {name: answer, in: query, description: 'Whether to add `answer`, `unanswered` or `not_understood` to the first page if `q` is a question.', schema: {type: boolean, default: true}}
         - {name: quotes, in: query, description: 'Whether to add `quotes` to the first page if `q` is a question without an answer. By default, the same as `answer`.', schema: {type: boolean}}
+        - {name: wait, in: query, description: 'Whether to wait 50 seconds for the answer instead of four, before it is `late`.', schema: {type: boolean, default: false}}
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3482,6 +3483,7 @@ paths:
                 type: object
                 required: [people, faces]
                 properties:
+                  incomplete: {type: boolean, description: 'True if Immich has failed, so that its rectangles are missing. Otherwise absent.'}
                   people: {type: array, items: {type: string}, description: 'All names, including those without a rectangle.'}
                   faces:
                     type: array
@@ -3758,6 +3760,7 @@ paths:
       summary: Select the results of a search, or everything about a person.
       description: |
         It changes nothing, and returns a preview. An action applies to exactly these items, whatever is imported later.
+        It waits up to 20 seconds for the search index, and for texts that could change the results.
         A selection has at most 250,000 items (`selection-too-large`). `docs/using/selecting.md` has the rules.
       requestBody:
         required: true
@@ -6879,6 +6882,7 @@ components:
             required: [quotes]
             properties:
               quotes: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/Quote'}}
+              indexing: {type: boolean, description: True if some texts are not indexed yet. Otherwise absent.}
     ImmichResults:
       description: The closest photos, the best first.
       content:
@@ -9065,6 +9069,7 @@ components:
           description: '`off`: the account has no server with `smartSearch` on. `skipped`: the query has no subject, or no photo that the caller may read passes its filters.'
           enum: ['off', skipped, searched]
         subject: {type: string, description: The text that was sent to Immich; empty unless it was searched.}
+        indexing: {type: boolean, description: True if some photos are not indexed yet. Otherwise absent.}
         results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
     ImmichStatus:
       type: object
@@ -9208,7 +9213,7 @@ components:
             conversations: {type: integer, description: The conversations that have these.}
             hidden: {type: integer, description: 'For a person: all hidden entries of the account, which are not searched.'}
             mentions: {type: integer, description: Other records that have the name of the person.}
-        indexing: {type: boolean, description: Whether the search index lacked recent changes.}
+        indexing: {type: boolean, description: 'Whether items may be missing, because the search index or some texts were behind. Hiding, deleting and exporting then fail with `selection-incomplete`.'}
         action: {type: [string, 'null'], enum: [hide, delete, restore, null], description: The latest action.}
         status: {type: string, enum: [ready, running, done, stopped, failed]}
         done: {type: integer, description: How many items the action has dealt with.}
@@ -10251,6 +10256,14 @@ components:
         answer: {$ref: '#/components/schemas/HistoryAnswer'}
         unanswered: {$ref: '#/components/schemas/Unanswered'}
         quotes: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/Quote'}, description: 'The passages for a question without an answer, the best first. Absent if there are none.'}
+        answer_problem:
+          type: object
+          description: Why `q` has neither an answer nor another reason, or why its quotes are missing.
+          required: [code, detail]
+          properties:
+            code: {type: string, description: '`late` if the time was up before `q` had been read; ask again with `wait`. `indexing` if a question may have names that are not indexed yet. Otherwise the code of a `Problem`.'}
+            detail: {type: string}
+        scans_pending: {$ref: '#/components/schemas/ScansPending'}
         corrected_question: {type: string, description: 'The question as it was read, if it had typos. They are also in `corrections`.'}
         not_understood:
           type: object
@@ -10292,9 +10305,9 @@ components:
               word: {type: string}
               suggestion: {type: string}
         unknown_operators: {type: array, items: {type: string}, description: 'Words such as `is:unread` that were searched as text. Absent if there are none.'}
-        notice: {type: string, description: Why the requested mode could not be used.}
+        notice: {type: string, description: 'Why the requested mode could not be used, or only in part.'}
         photo_notice: {type: string, description: Why some or all photos were not searched by what they show.}
-        indexing: {type: boolean, description: Whether some data is not in the word index yet.}
+        indexing: {type: boolean, description: 'Whether some data is not in the word index yet, or the text of a file that could match is still to come.'}
     HistoryQuery:
       type: object
       description: A structured question. Its fields are the parameters of `/api/answers`.
@@ -10462,10 +10475,14 @@ components:
             detail: {type: string}
     AnswerOutcome:
       type: object
-      description: It has exactly one of its fields.
+      description: It has either `answer` or `unanswered`.
       properties:
         answer: {$ref: '#/components/schemas/HistoryAnswer'}
         unanswered: {$ref: '#/components/schemas/Unanswered'}
+        scans_pending: {$ref: '#/components/schemas/ScansPending'}
+    ScansPending:
+      type: boolean
+      description: True if an answer about purchases may still change, because scans are waiting for text recognition. Otherwise absent.
     HistoryAnswer:
       type: object
       required: [interpretation, evidence, days_without_data, records_without_value]
@@ -11089,6 +11106,7 @@ components:
       description: '`net` is what an expense cost after its refunds. `other` is the other half of a transfer, or the payment that a refund is for.'
       required: [role, refunds, corrected, candidates]
       properties:
+        indexing: {type: boolean, description: 'True if the receipt may change, because attachments of emails are still being read. Otherwise absent.'}
         role: {$ref: '#/components/schemas/PaymentRole'}
         net: {$ref: '#/components/schemas/ExactAmount'}
         other: {$ref: '#/components/schemas/LinkedPayment'}
@@ -11150,6 +11168,7 @@ components:
       type: object
       required: [payments, next]
       properties:
+        notice: {type: string, description: Why the payments have no `role`. Absent if they have.}
         payments: {type: array, items: {$ref: '#/components/schemas/Payment'}}
         next: {type: [string, 'null'], description: The `after` of the next page.}
         totals:
@@ -11234,7 +11253,7 @@ components:
           required: [pending]
           properties:
             indexed: {type: integer}
-            pending: {type: integer, description: An estimate of the records that are not indexed yet.}
+            pending: {type: integer, description: 'An estimate of the records that are not indexed yet, and of the files whose text is still to come.'}
             problem: {type: string, description: Why indexing has stopped.}
         meaning:
           type: object

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.search.AnswersApi;
+import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
+import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
@@ -75,8 +80,20 @@ class SearchVerticleTest {
             REQUESTS.add(request);
             return Future.succeededFuture(RESULTS);
         });
+        rig.bus.answer(AnswersApi.INTERPRET, request -> switch (request.search().text()) {
+            case "slow" -> request.waits() ? Future.succeededFuture(SearchAnswer.NONE) : fail("timeout");
+            case "huge" -> fail("result-too-large");
+            default -> Future.succeededFuture(SearchAnswer.NONE);
+        });
+        rig.bus.answer(
+                QuotesApi.FIND,
+                request -> request.text().equals("busy") ? fail("search-busy") : Future.succeededFuture(Quotes.NONE));
         rig.bus.answer(SearchApi.STATUS, _ -> status(true));
         rig.bus.answer(SearchApi.SET_MEANING, request -> status(request.enabled()));
+    }
+
+    private static <T> Future<T> fail(String code) {
+        return Future.failedFuture(Fault.user(code, "Advice.").exception());
     }
 
     private static Future<SearchStatus> status(boolean on) {
@@ -106,6 +123,14 @@ class SearchVerticleTest {
         assertEquals("no-store", reply.headers().get("Cache-Control"));
         assertEquals(List.of(), OpenApiDocument.violations(reply.json(), OpenApiDocument.schema(schema), schema));
         return reply.json();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"slow,late", "slow&wait=true,", "huge,result-too-large", "busy,search-busy", "busy&quotes=false,"})
+    void aFailedAnswerOrQuoteIsReportedWithTheResults(String query, String code) {
+        JsonObject json = documented(rig.get("/api/search?q=" + query), "SearchResults");
+        assertEquals(code, json.getJsonObject("answer_problem", JsonObject.of()).getString("code"));
+        assertEquals(1, json.getInteger("total"));
     }
 
     @Test

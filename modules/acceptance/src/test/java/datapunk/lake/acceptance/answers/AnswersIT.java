@@ -171,7 +171,11 @@ class AnswersIT {
         assertRefused(403, "api-key-forbidden", health, STEPS + "&place=Japan");
         assertRefused(403, "api-key-forbidden", health, "/api/answers?operation=rank&subject=steps&by=town&format=csv");
         assertRefused(403, "api-key-forbidden", accounts.key("places"), STEPS);
-        assertEquals(accounts.json(health, WHERE + "&answer=false"), accounts.json(health, WHERE));
+        String reason = "This question needs an API key that may also read: places.";
+        assertEquals(
+                accounts.json(health, WHERE + "&answer=false")
+                        .put("answer_problem", JsonObject.of("code", "api-key-forbidden", "detail", reason)),
+                accounts.json(health, WHERE));
         String suggested = accounts.json(health, "/api/answers/suggestions").encode();
         assertFalse(suggested.matches(".*(Tokyo|Japan|Leipzig|Maren|Nena).*"), suggested);
     }

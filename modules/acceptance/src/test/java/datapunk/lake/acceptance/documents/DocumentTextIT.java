@@ -15,6 +15,7 @@ import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.EditClient;
+import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.sample.PdfWriter;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.OtherPrograms;
@@ -27,12 +28,15 @@ import java.io.RandomAccessFile;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
@@ -49,6 +53,8 @@ final class DocumentTextIT {
             LocalDate.of(2019, 2, 3),
             "Invoice for a piano",
             "Piano tuning, number RE-2019-0417\nPassword:\tq7Zk29xWp4");
+
+    private static final String TOTAL = "/api/answers?operation=total&subject=purchases";
 
     private static LakeUnderTest lake;
     private static LakeHttp http;
@@ -200,6 +206,61 @@ final class DocumentTextIT {
     }
 
     @Test
+    void textsArePendingFromTheEndOfTheImportAndASelectionWaitsForThem() throws Exception {
+        write("one.pdf", PdfWriter.write("Invoice for a zither\nTotal: EUR 10.00"));
+        write("two.pdf", PdfWriter.write("Invoice for a second zither\nTotal: EUR 20.00"));
+        writeMailbox(PdfWriter.write("Invoice for a third zither\nTotal: EUR 30.00"));
+        CompletableFuture<JsonObject> selection;
+        try (var _ = pause("document-text")) {
+            try (var _ = pause("media-maintenance")) {
+                importId = lake.loadWithoutSettling(folder).getString("id");
+                Await.until("the items are indexed", () -> search("bill").size() == 1);
+                assertTrue(isIndexing("mail") && isIndexing("documents"), "the files are not even listed");
+            }
+            http.post("/api/media/scan", JsonObject.of());
+            Await.until("all are listed", () -> media.count("document_text") == 3 && countPending() == 3);
+            assertEquals(
+                    "indexing", http.json(TOTAL).getJsonObject("unanswered").getString("reason"));
+            var request = JsonObject.of("search", JsonObject.of("q", "zither"));
+            selection =
+                    CompletableFuture.supplyAsync(() -> MemberLake.json(201, http.post("/api/selections", request)));
+        }
+        assertEquals(3, selection.join().getInteger("total"));
+        assertEquals(false, selection.join().getBoolean("indexing"));
+        assertEquals(60, http.json(TOTAL).getJsonObject("answer").getInteger("value"));
+    }
+
+    @Test
+    void aTextThatNoProcessCanReachIsNotPendingForEver() throws Exception {
+        try (var _ = pause("media-maintenance")) {
+            importId = lake.loadWithoutSettling(write("far.pdf", INVOICE)).getString("id");
+            lake.database()
+                    .execute("update import set place = 'another host', finished = finished - interval '1 hour'"
+                            + " where id = '" + importId + "'");
+        }
+        http.post("/api/media/scan", JsonObject.of());
+        Await.until("nothing is pending", () -> countPending() == 0);
+        assertEquals(List.of("unavailable"), pick(list(""), "state"));
+    }
+
+    /** Keeps a background job from running, as another process of the lake does. */
+    private static Connection pause(String job) throws SQLException {
+        Connection lock = lake.database().connect();
+        try (var statement = lock.createStatement()) {
+            statement.execute("select pg_advisory_lock(" + Hash64.of(job) + ")");
+        }
+        return lock;
+    }
+
+    private static long countPending() {
+        return http.json("/api/search/status").getLong("pending");
+    }
+
+    private static boolean isIndexing(String kind) {
+        return http.json("/api/search?q=zither&kind=" + kind).getBoolean("indexing");
+    }
+
+    @Test
     void badFilesSayWhyAndANumberFindsItsInvoiceFirst() throws Exception {
         String lock = "/Encrypt<</Filter/Standard/V 1/R 2/P -1/O(%1$s)/U(%1$s)>>/Root".formatted("x".repeat(32));
         byte[] encrypted =
@@ -262,6 +323,11 @@ final class DocumentTextIT {
                         .getLong("pagesLeft"));
 
         assertTrue(enableRecognition("../eng").contains("language-unknown"));
+        assertEquals(0, countPending(), "nothing waits for recognition while it is off");
+        try (var _ = pause("document-ocr")) {
+            enableRecognition("eng");
+            assertEquals(2, countPending());
+        }
         enableRecognition("eng");
         Await.until("both are read", () -> readProgress().getLong("pagesDone") == 2);
         lake.settle();

@@ -58,10 +58,12 @@ class ImmichIT extends ImmichFixture {
         var portrait = ImageIO.read(new ByteArrayInputStream(media.bytes("/api/people/photos:Ada/portrait")));
         assertTrue(new Color(portrait.getRGB(96, 96)).getRed() > 200);
 
-        for (HttpHandler failure : List.of(FakeImmich.replying(403, "{}"), FakeImmich.replying(200, "<html>"))) {
-            immich.overrides.put("/api/faces", failure);
+        for (boolean isRefused : List.of(true, false)) {
+            immich.overrides.put(
+                    "/api/faces", isRefused ? FakeImmich.replying(403, "{}") : FakeImmich.replying(200, "<html>"));
             assertEquals(
-                    "{\"people\":[\"Ada\",\"Bo\"],\"faces\":[]}", media.http().text(faces));
+                    "{\"people\":[\"Ada\",\"Bo\"],\"faces\":[]" + (isRefused ? "}" : ",\"incomplete\":true}"),
+                    media.http().text(faces));
             assertEquals(
                     204,
                     media.send(lake.request("/api/people/photos:Ada/portrait")).statusCode());

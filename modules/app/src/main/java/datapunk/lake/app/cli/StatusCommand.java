@@ -111,7 +111,8 @@ final class StatusCommand implements Callable<Integer> {
                         part.getString("detail")));
             }
         }
-        summary.ifPresent(known -> print(out, known));
+        summary.ifPresentOrElse(
+                known -> print(out, known), () -> out.say("  The points cannot be counted at the moment."));
     }
 
     private static void print(Terminal out, JsonObject summary) {

@@ -30,9 +30,9 @@ public record SearchClient(LakeClient lake) {
         return lake.get("/api/people/" + LakeClient.encoded(person) + "/history", JsonObject.of("zone", zone.getId()));
     }
 
-    /** One page of results for the parameters of {@code /api/search}. */
+    /** One page of results for the parameters of {@code /api/search}. It waits for a late answer. */
     public JsonObject search(JsonObject parameters) {
-        return lake.send("POST", "/api/search", parameters);
+        return lake.send("POST", "/api/search", parameters.copy().put("wait", true));
     }
 
     /** The photos that Immich finds for the parameters of {@code /api/search/immich}. */

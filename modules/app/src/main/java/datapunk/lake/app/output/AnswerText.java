@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.bus.search.AnswersApi.AnswerProblem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -41,6 +42,12 @@ final class AnswerText {
         } else if (page.containsKey("not_understood")) {
             lines.addAll(formatRefusal(page.getJsonObject("not_understood")));
         }
+        if (page.containsKey("scans_pending")) {
+            lines.add("Text recognition is still reading scanned documents, so this may change.");
+        }
+        if (page.getValue("answer_problem") instanceof JsonObject problem) {
+            lines.add(problem.getString("detail"));
+        }
         return lines;
     }
 
@@ -76,7 +83,7 @@ final class AnswerText {
                         ? "The lake has no such birthday. They come from contact cards, and yours from People > You."
                         : "The lake has no data to answer this question.";
             case "no-match" -> "No record matches this question.";
-            case "indexing" -> "Indexing is not finished. Ask again when it is.";
+            case "indexing" -> AnswerProblem.INDEXING.detail();
             default -> "The answer took too long. Ask again, or choose a shorter period.";
         };
         List<String> lines = new ArrayList<>(List.of(reason, formatQuestion()));

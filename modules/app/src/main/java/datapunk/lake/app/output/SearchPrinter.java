@@ -36,7 +36,8 @@ public final class SearchPrinter {
         List<String> answer = AnswerText.format(page);
         if (!answer.isEmpty()) {
             answer.forEach(out::say);
-            if (page.getLong("total") == 0 && !page.containsKey("not_understood") && !page.containsKey("quotes")) {
+            if (page.getLong("total") == 0
+                    && Stream.of("not_understood", "answer_problem", "quotes").noneMatch(page::containsKey)) {
                 return;
             }
             out.say("");
@@ -70,9 +71,7 @@ public final class SearchPrinter {
         if (page.containsKey("photo_notice")) {
             out.say(page.getString("photo_notice"));
         }
-        if (page.getBoolean("indexing")) {
-            out.say("Indexing is not finished, so results may be missing. See: " + CommandName.with("search --status"));
-        }
+        warnIfIndexing(page);
         if (page.getString("next") != null) {
             out.say("For the next page, add: --after=" + page.getString("next"));
         }
@@ -100,6 +99,13 @@ public final class SearchPrinter {
                                 : TextFormat.number(results.size(), "photo") + " from Immich, the closest to " + subject
                                         + " first. Some may not show it.";
                 });
+        warnIfIndexing(found);
+    }
+
+    private void warnIfIndexing(JsonObject response) {
+        if (response.getBoolean("indexing", false)) {
+            out.say("Indexing is not finished, so results may be missing. See: " + CommandName.with("search --status"));
+        }
     }
 
     private void printResult(JsonObject result) {

@@ -48,6 +48,8 @@ class AnswerTextTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'unanswered':{'reason':'no-anchor','interpretation':{'subject':'steps'}} | The trip, appointment or other record that the question refers to was not found. Understood as subject: steps
             'unanswered':{'reason':'ambiguous','interpretation':{'subject':'steps'},'candidates':[{'name':'Tokyo','date':'2019-04-01'}]} | Several records match. Ask again with the date of one, or with "first" or "last". Understood as subject: steps   2019-04-01  Tokyo
+            'answer_problem':{'code':'result-too-large','detail':'Raise LAKE_HEAP.'} | Raise LAKE_HEAP.
+            'scans_pending':true | Text recognition is still reading scanned documents, so this may change.
             'not_understood':{'words':[]} | The question could not be answered in this form.
             'not_understood':{'words':['red','wet']} | The words "red", "wet" could not be understood in this question.
             'not_understood':{'words':['red'],'suggestion':'my last run'} | The word "red" could not be understood in this question. You could ask: my last run

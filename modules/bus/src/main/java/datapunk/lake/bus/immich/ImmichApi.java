@@ -39,7 +39,7 @@ public final class ImmichApi {
     /** Returns Immich's thumbnail or preview of an asset, which is a JPEG or a WebP. */
     public static final Call<ReadImage, Image> IMAGE = new Call<>("immich.image.read", SHORT);
 
-    /** Returns the named faces of an asset; none if the key may not read them, or the server does not answer soon. */
+    /** Returns the named faces of an asset; none if the key may not read them. It never fails. */
     public static final Call<ReadFaces, Faces> FACES = new Call<>("immich.faces.read", SHORT);
 
     /** Writes the original of an asset to a new file. */
@@ -134,8 +134,8 @@ public final class ImmichApi {
     /** Requests the faces of an asset. */
     public record ReadFaces(Asset asset) implements BusMessage {}
 
-    /** The faces in the picture as Immich shows it. */
-    public record Faces(FaceRegions regions) implements BusMessage {}
+    /** The faces in the picture as Immich shows it. They are unknown if the server fails, or does not answer soon. */
+    public record Faces(Optional<FaceRegions> regions) implements BusMessage {}
 
     /** The ID that replaces an earlier one. */
     public record Current(Optional<ItemId> id) implements BusMessage {}

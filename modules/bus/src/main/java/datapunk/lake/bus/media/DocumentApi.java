@@ -32,6 +32,9 @@ public final class DocumentApi {
     /** Returns the progress of text extraction. */
     public static final Call<ReadStatus, DocumentStatus> STATUS = new Call<>("media.documents.status", SHORT);
 
+    /** Returns the texts that are still to come. It is cheap enough for every search. */
+    public static final Call<MediaApi.Account, PendingTexts> PENDING = new Call<>("media.texts.pending", SHORT);
+
     /** Changes the settings of text recognition; faults {@code media-tool-missing} and {@code language-unknown}. */
     public static final Call<SetOcr, DocumentStatus> SET_OCR = new Call<>("media.ocr.set", SHORT);
 

@@ -2,6 +2,7 @@ package datapunk.lake.bus.media;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.media.Face;
 import java.time.Duration;
@@ -20,8 +21,11 @@ public final class FaceApi {
 
     private FaceApi() {}
 
-    /** All names of a photo, and the rectangles in its upright picture that some of them have. */
-    public record PhotoFaces(List<String> people, List<Face> faces) implements BusMessage {}
+    /** All names of a photo, and the rectangles in its upright picture that some of them have. They are incomplete if Immich has failed. */
+    public record PhotoFaces(
+            List<String> people,
+            List<Face> faces,
+            @JsonField(omitEmpty = true) boolean incomplete) implements BusMessage {}
 
     /** Requests the portrait of the person whose tags in photos have these names. */
     public record ReadPortrait(Owner owner, List<String> names, BooleanSupplier abandoned) implements BusMessage {}

@@ -20,12 +20,16 @@ public final class AnswersApi {
     /** The most rows on one page. */
     public static final int MAX_ROWS = 1_000;
 
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    /** How long a caller waits who wants the answer more than the results. Clients of MCP give up after a minute. */
+    public static final Duration LONG_WAIT = Duration.ofSeconds(50);
+
+    /** It leaves time to say that an answer is late. */
+    static final Duration DEADLINE = LONG_WAIT.plusSeconds(5);
 
     /** Answers a structured question; faults {@code question-invalid}, {@code name-unknown} and {@code api-key-forbidden}. */
     public static final Call<Compute, Outcome> COMPUTE = new Call<>("search.answer.compute", DEADLINE);
 
-    /** Answers the text of a search. The reply is empty if it is no question, or one that the caller may not ask. */
+    /** Answers the text of a search. The reply is empty if it is no question. Use it through {@link QuestionReply}. */
     public static final Call<Interpret, SearchAnswer> INTERPRET = new Call<>("search.answer.interpret", DEADLINE);
 
     /** Returns a few questions that the caller's data can answer. */
@@ -68,8 +72,8 @@ public final class AnswersApi {
     /** Requests an answer with a page of rows. Without a limit, it has ten, or all countries or stays. */
     public record Compute(Asker asker, HistoryQuery query, int offset, OptionalInt limit) implements BusMessage {}
 
-    /** Requests the answer that belongs above the results of a search. */
-    public record Interpret(SearchRequest search, long generation) implements BusMessage {}
+    /** Requests the answer that belongs above the results of a search. It is late after a few seconds, or after {@link #LONG_WAIT}. */
+    public record Interpret(SearchRequest search, long generation, boolean waits) implements BusMessage {}
 
     /** Requests questions in German or else in English. */
     public record Suggest(Asker asker, boolean inGerman) implements BusMessage {}
@@ -77,13 +81,25 @@ public final class AnswersApi {
     /** Texts to search for. */
     public record SuggestedQuestions(List<String> questions) implements BusMessage {}
 
-    /** An answer, or why a question that was understood has none. */
+    /**
+     * An answer, or why a question that was understood has none.
+     *
+     * @param hasPendingScans whether it may still change, because scans are waiting for text recognition
+     */
     public record Outcome(
             @JsonField(omitEmpty = true) Optional<HistoryAnswer> answer,
-            @JsonField(omitEmpty = true) Optional<Unanswered> unanswered)
+            @JsonField(omitEmpty = true) Optional<Unanswered> unanswered,
+
+            @JsonField(value = "scans_pending", omitEmpty = true)
+            boolean hasPendingScans)
             implements BusMessage {
         /** The text is no question. */
         public static final Outcome NONE = new Outcome(Optional.empty(), Optional.empty());
+
+        /** An outcome that depends on no pending scan. */
+        public Outcome(Optional<HistoryAnswer> answer, Optional<Unanswered> unanswered) {
+            this(answer, unanswered, false);
+        }
     }
 
     /**
@@ -91,6 +107,7 @@ public final class AnswersApi {
      *
      * @param corrections the typos of the question
      * @param correctedQuestion the text without them; empty if there were none
+     * @param problem why the text has neither an answer nor another reason, or why its quotes are missing
      */
     public record SearchAnswer(
             @JsonField(inline = true) Outcome outcome,
@@ -100,10 +117,19 @@ public final class AnswersApi {
             String correctedQuestion,
 
             @JsonField(value = "not_understood", omitEmpty = true)
-            Optional<NotUnderstood> notUnderstood)
+            Optional<NotUnderstood> notUnderstood,
+
+            @JsonField(value = "answer_problem", omitEmpty = true)
+            Optional<AnswerProblem> problem)
             implements BusMessage {
         /** The text is no question. */
-        public static final SearchAnswer NONE = new SearchAnswer(Outcome.NONE, List.of(), "", Optional.empty());
+        public static final SearchAnswer NONE =
+                new SearchAnswer(Outcome.NONE, List.of(), "", Optional.empty(), Optional.empty());
+
+        /** The same with a problem. */
+        public SearchAnswer with(AnswerProblem other) {
+            return new SearchAnswer(outcome, corrections, correctedQuestion, notUnderstood, Optional.of(other));
+        }
 
         /** Returns the typos of the question, and then those that the search has corrected in other words. */
         public List<Correction> mergeCorrections(List<Correction> ofSearch) {
@@ -112,6 +138,17 @@ public final class AnswersApi {
                             corrections.stream().noneMatch(own -> own.word().equalsIgnoreCase(other.word())));
             return Stream.concat(corrections.stream(), others).toList();
         }
+    }
+
+    /** What has kept a text from being answered. The code is that of a fault, unless it is one of the constants. */
+    public record AnswerProblem(String code, String detail) {
+        /** The time was up before the text had been read. It may be no question at all. */
+        public static final AnswerProblem LATE =
+                new AnswerProblem("late", "The answer is late, because the lake is busy or slow. Ask again.");
+
+        /** The question was not understood, but may have names that the index does not have yet. */
+        public static final AnswerProblem INDEXING =
+                new AnswerProblem("indexing", "Indexing is not finished. Ask again when it is.");
     }
 
     /**
@@ -137,7 +174,7 @@ public final class AnswersApi {
         NO_DATA,
         /** There is data, but no record meets the conditions. */
         NO_MATCH,
-        /** The search index does not have the latest changes yet, or some photos are not searched by content yet. */
+        /** The search index does not have the latest changes or texts yet, or some photos are not searched by content yet. */
         INDEXING,
         /** The search did not wait for the answer. {@link AnswersApi#COMPUTE} waits longer. */
         LATE,

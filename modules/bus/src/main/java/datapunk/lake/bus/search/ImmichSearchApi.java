@@ -2,6 +2,7 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.json.JsonField;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,10 @@ public final class ImmichSearchApi {
         SEARCHED
     }
 
-    /** The photos, the best first, and the text that was sent to Immich. */
-    public record FoundPhotos(State state, String subject, List<SearchHit> results) implements BusMessage {}
+    /** The photos, the best first, and the text that was sent to Immich. While {@code indexing}, some may be missing. */
+    public record FoundPhotos(
+            State state,
+            String subject,
+            List<SearchHit> results,
+            @JsonField(omitEmpty = true) boolean indexing) implements BusMessage {}
 }

@@ -36,11 +36,18 @@ public final class PaymentApi {
     /** Requests a page. {@code after} is the {@code next} of the previous one. */
     public record ListPayments(Owner owner, Filter filter, int limit, Optional<String> after) implements BusMessage {}
 
-    /** One page. Only the first has the totals. */
+    /** One page. Only the first has the totals. A notice says why the roles are missing. */
     public record PaymentList(
             List<ListedPayment> payments,
             Optional<String> next,
-            @JsonField(omitEmpty = true) Optional<Totals> totals) implements BusMessage {}
+            @JsonField(omitEmpty = true) Optional<Totals> totals,
+            @JsonField(omitEmpty = true) String notice)
+            implements BusMessage {
+        /** The same with a notice. */
+        public PaymentList withNotice(String text) {
+            return new PaymentList(payments, next, totals, text);
+        }
+    }
 
     /** A payment in a list. Its ID is also that of its entry. A pending one has no role. */
     public record ListedPayment(

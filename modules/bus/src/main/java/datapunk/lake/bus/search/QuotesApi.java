@@ -3,13 +3,9 @@ package datapunk.lake.bus.search;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.json.JsonField;
-import datapunk.lake.bus.search.AnswersApi.Reason;
-import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The call of {@code search} that quotes emails, documents, notes and chats. */
 public final class QuotesApi {
@@ -17,22 +13,15 @@ public final class QuotesApi {
     public static final int MAX_CHARS = 300;
 
     /** Finds the passages that answer the text of a search best. There are none if it is no question. */
-    public static final Call<SearchRequest, Quotes> FIND = new Call<>("search.quotes.find", Duration.ofSeconds(30));
-
-    private static final Set<Reason> PENDING = Set.of(Reason.AMBIGUOUS, Reason.INDEXING, Reason.LATE);
+    public static final Call<SearchRequest, Quotes> FIND = new Call<>("search.quotes.find", AnswersApi.LONG_WAIT);
 
     private QuotesApi() {}
 
-    /** Whether a search shows quotes: if it has no answer, and neither a choice nor waiting would give it one. */
-    public static boolean areWanted(SearchAnswer answer) {
-        return answer.outcome().answer().isEmpty()
-                && answer.outcome().unanswered().stream().noneMatch(open -> PENDING.contains(open.reason()));
-    }
-
-    /** Up to three passages, the best first. */
-    public record Quotes(List<Quote> quotes) implements BusMessage {
+    /** Up to three passages, the best first. While {@code indexing}, some texts could not be searched. */
+    public record Quotes(
+            List<Quote> quotes, @JsonField(omitEmpty = true) boolean indexing) implements BusMessage {
         /** No text answers the question. */
-        public static final Quotes NONE = new Quotes(List.of());
+        public static final Quotes NONE = new Quotes(List.of(), false);
     }
 
     /**

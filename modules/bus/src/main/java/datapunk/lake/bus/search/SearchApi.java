@@ -20,7 +20,8 @@ public final class SearchApi {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /** Returns one page of results. An invalid request is a user fault that says what to change. */
-    public static final Call<SearchRequest, SearchResults> SEARCH = new Call<>("search.results.read", DEADLINE);
+    public static final Call<SearchRequest, SearchResults> SEARCH =
+            new Call<>("search.results.read", AnswersApi.DEADLINE);
 
     /** Returns the whole text of a result; fault {@code record-unknown}. */
     public static final Call<ReadRecord, FoundRecord> READ = new Call<>("search.record.read", DEADLINE);
@@ -39,7 +40,7 @@ public final class SearchApi {
     /** Requests a record by the ID of a result, for a caller who may read the {@code allowed} data. */
     public record ReadRecord(Owner owner, Set<KindGroup> allowed, String id) implements BusMessage {}
 
-    /** A record, with the fields of {@link SearchHit}. */
+    /** A record, with the fields of {@link SearchHit}. It may lack texts while files of its kind are still being read. */
     public record FoundRecord(
             String id,
             String kind,
@@ -49,7 +50,8 @@ public final class SearchApi {
             List<FeedItem.FileText> files,
             Optional<PaymentAmount> payment,
             Optional<OrderDetails> order,
-            boolean isCancelled)
+            boolean isCancelled,
+            boolean mayLackTexts)
             implements BusMessage {}
 
     /** Requests the visits to a place, which is named as in {@link SearchRequest.Filters}. */

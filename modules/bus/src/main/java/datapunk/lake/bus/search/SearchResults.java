@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param corrections words without a match, and the similar words that were searched instead
  * @param notice why the requested mode could not be used
  * @param photoNotice why some or all photos were not searched by what they show
- * @param indexing whether some data is not in the word index yet
+ * @param indexing whether some data that could match is not in the word index yet, or its text is still to come
  */
 public record SearchResults(
         @JsonField("results") List<SearchHit> hits,

@@ -16,7 +16,7 @@ public record SearchStatus(Words words, Meaning meaning, Photos photos) implemen
     /**
      * The word index.
      *
-     * @param pending an estimate of the records that are not indexed yet
+     * @param pending an estimate of the records that are not indexed yet, and of the files whose text is still to come
      * @param problem why indexing has stopped, or empty
      */
     public record Words(

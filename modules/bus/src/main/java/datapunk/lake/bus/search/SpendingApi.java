@@ -95,6 +95,7 @@ public final class SpendingApi {
      * @param net what an expense cost after its refunds
      * @param other the other half of a transfer, or the payment that a refund is for
      * @param corrected the links that the user has set or removed
+     * @param indexing whether the receipt may change, because some attachments of emails are not read yet
      */
     public record PaymentLinks(
             Role role,
@@ -104,7 +105,8 @@ public final class SpendingApi {
             @JsonField(omitEmpty = true) Optional<PaymentPlace> place,
             @JsonField(omitEmpty = true) Optional<LinkedReceipt> receipt,
             List<PaymentLink> corrected,
-            Candidates candidates)
+            Candidates candidates,
+            @JsonField(omitEmpty = true) boolean indexing)
             implements BusMessage {}
 
     /** What a payment could be linked to, the most likely first. */

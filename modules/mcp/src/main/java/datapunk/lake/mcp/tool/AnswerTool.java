@@ -40,7 +40,7 @@ public final class AnswerTool {
             run are operation=average subject=steps relation=same-day related={"subject":"workouts","sport":"run"}. Days are local to \
             where the user was. The unit m is metres and s is seconds. Tell the user about days_without_data, \
             records_without_value, ties (others with the winning value) and from_photos (days known only from photos). \
-            Money is in amounts, one for each currency: never add or convert them, and mention sources and payments_without_place. \
+            Money is in amounts, one for each currency: never add or convert them, and mention sources, scans_pending and payments_without_place. \
             A result with unanswered is not zero; if a name or anchor is ambiguous, call again with a candidate's interpretation.""";
 
     /** The name of the tool. */

@@ -2,9 +2,8 @@ package datapunk.lake.mcp.tool;
 
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
-import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
+import datapunk.lake.bus.search.QuestionReply;
 import datapunk.lake.bus.search.QuotesApi;
-import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
@@ -41,7 +40,7 @@ public final class SearchTools {
             filters or both. If the result has next_cursor, there are more. Use get_record for a whole text. If the query \
             is a question that the lake understands, the result also has answer or unanswered, as in answer_question, \
             and corrected_question if it had typos. If a question is declined, not_understood has the words to blame \
-            and may suggest the nearest one, which asks something else. A question without an answer may get quotes: \
+            and may suggest the nearest one, which asks something else. answer_problem says why it has none of these. A question without an answer may get quotes: \
             verbatim passages that fit it best, but need not answer it.""",
             Tool.ANY_KIND,
             new InputSchema()
@@ -124,18 +123,16 @@ public final class SearchTools {
                         arguments.flag("linked", false)),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
                 zone);
-        Future<SearchAnswer> outcome = view.bus()
-                .ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, 0), view.request())
-                .otherwise(SearchAnswer.NONE);
-        Future<Quotes> quotes =
-                view.bus().ask(QuotesApi.FIND, request, view.request()).otherwise(Quotes.NONE);
+        Future<QuestionReply> asked =
+                QuestionReply.ask(view.bus(), new AnswersApi.Interpret(request, 0, true), true, true, view.request());
         SearchResults found =
                 view.bus().ask(SearchApi.SEARCH, request, view.request()).await();
-        JsonObject result = RecordJson.write(outcome.await());
-        if (QuotesApi.areWanted(outcome.await()) && !quotes.await().quotes().isEmpty()) {
+        QuestionReply reply = asked.await();
+        JsonObject result = RecordJson.write(reply.answer());
+        if (!reply.quotes().quotes().isEmpty()) {
             result.put(
                     "quotes",
-                    new JsonArray(quotes.await().quotes().stream()
+                    new JsonArray(reply.quotes().quotes().stream()
                             .map(SearchTools::describeQuote)
                             .toList()));
         }
@@ -203,6 +200,10 @@ public final class SearchTools {
         found.order().ifPresent(order -> result.mergeIn(RecordJson.write(order)));
         Results.putList(result, "people", found.texts().people(), Results::clip);
         Results.putList(result, "links", found.texts().links(), Results::clip);
+
+        if (found.mayLackTexts()) {
+            result.put("notices", JsonArray.of("Some files are still being read, so this text may be incomplete."));
+        }
 
         String text = joinTexts(found);
         int length = text.codePointCount(0, text.length());

@@ -13,6 +13,7 @@ import datapunk.lake.pg.job.Job;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 
 /** Answers the calls of {@link DocumentApi}, and runs text extraction and recognition in the background. */
 public final class DocumentService {
@@ -55,11 +56,17 @@ public final class DocumentService {
         extraction = new Job("document-text", database, textLanes, afterRun);
     }
 
-    /** Answers the calls on these threads. */
-    public void answer(ExecutorService readers, ExecutorService decoders) {
+    /** Answers the calls on these threads. {@code hasFailed} says whether the search for new files has stopped. */
+    public void answer(ExecutorService readers, ExecutorService decoders, BooleanSupplier hasFailed) {
         var queries = new DocumentQueries(workspace.catalogue(), tools);
         var pages = new DocumentPages(workspace, tools, queries);
         Bus bus = workspace.bus();
+        var pending = new PendingTextCounter(workspace.catalogue(), settings, readers);
+        bus.answer(
+                DocumentApi.PENDING,
+                account -> pending.count(
+                        account.owner(),
+                        hasFailed.getAsBoolean() || findProblem().isPresent()));
         bus.answer(DocumentApi.LIST, request -> FileWork.run(readers, () -> queries.list(request)));
         bus.answer(DocumentApi.READ, request -> FileWork.run(readers, () -> queries.read(request)));
         bus.answer(DocumentApi.OPEN, request -> FileWork.run(readers, () -> pages.open(request)));

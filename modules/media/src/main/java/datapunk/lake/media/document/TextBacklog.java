@@ -2,7 +2,6 @@ package datapunk.lake.media.document;
 
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.bus.media.MediaStatus;
-import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Copies;
@@ -120,7 +119,10 @@ final class TextBacklog implements AccountLanes.Task {
     }
 
     private List<DocumentRow> listPending(Owner owner, Stream<UUID> busy) throws IOException {
-        boolean isLocating = new MediaFiles(workspace).isLocating(owner)
+        boolean isLocating = !workspace
+                        .catalogue()
+                        .read("documents_locating", _ -> true, owner.shard(), workspace.places())
+                        .isEmpty()
                 || copies.status(owner).state() == MediaStatus.CopyState.RUNNING;
         return workspace
                 .catalogue()

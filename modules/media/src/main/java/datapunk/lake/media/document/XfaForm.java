@@ -47,24 +47,21 @@ final class XfaForm implements MarkupCursor.Visitor {
         byte[] bytes = file.getBytes(StandardCharsets.ISO_8859_1);
         Map<String, Integer> starts = new TreeMap<>();
         STREAM.matcher(file).results().forEach(stream -> {
-            var packet = PACKET.matcher(readStream(bytes, stream.end(), HEAD_BYTES));
-            if (packet.lookingAt()) {
-                starts.put(packet.group(1), stream.end());
+            var head = PACKET.matcher(readStream(bytes, stream.end(), HEAD_BYTES));
+            if (head.lookingAt()) {
+                starts.put(head.group(1), stream.end());
             }
         });
         for (int start : starts.values()) {
             var form = new XfaForm(pages);
-            MarkupCursor.visit(
-                    BARE_AMPERSAND
-                            .matcher(readStream(bytes, start, MAX_PACKET_BYTES))
-                            .replaceAll("&amp;"),
-                    form);
+            String packet = readStream(bytes, start, MAX_PACKET_BYTES);
+            MarkupCursor.visit(BARE_AMPERSAND.matcher(packet).replaceAll("&amp;"), form);
             // The first packet of several opens an element that only the last one closes.
-            pages.cutIf(form.open.size() > 1);
+            pages.cutIf(packet.isEmpty() || form.open.size() > 1);
         }
     }
 
-    /** Returns the start of a stream. If it is not compressed, the text may go on beyond its end. */
+    /** Returns the start of a stream. If it is not compressed, the text may go on beyond its end. A damaged one is empty. */
     private static String readStream(byte[] file, int start, int limit) {
         var plain = new ByteArrayInputStream(file, start, file.length - start);
         boolean isCompressed = start < file.length && (file[start] & 0x8f) == 8;

@@ -66,22 +66,30 @@ record FaceFinder(Workspace workspace) {
         Optional<Part> shown = parts.stream().filter(Part::isShown).findFirst();
         if (shown.isEmpty()
                 || !String.valueOf(shown.get().attributes().getValue("type")).startsWith("image/")) {
-            return new MarkedPhoto(new PhotoFaces(names, List.of()), Optional.empty(), 0);
+            return new MarkedPhoto(new PhotoFaces(names, List.of(), false), Optional.empty(), 0);
         }
         Part file = shown.get();
         Set<String> unmarked = new HashSet<>(names);
         List<Face> faces = new ArrayList<>();
+        boolean isIncomplete = false;
         for (Part part : parts) {
             List<Face> found = switch (part.feed()) {
                 case "xmp" -> readSidecar(part, file);
-                case "immich" -> asksImmich && !unmarked.isEmpty() ? askImmich(owner, part, file) : List.of();
+                case "immich" -> {
+                    Optional<List<Face>> remote =
+                            asksImmich && !unmarked.isEmpty() ? askImmich(owner, part, file) : Optional.of(List.of());
+                    isIncomplete |= remote.isEmpty();
+                    yield remote.orElse(List.of());
+                }
                 default -> part.isShown() ? readFaces(part) : List.of();
             };
             found.stream().filter(face -> unmarked.contains(face.name())).forEach(faces::add);
             found.forEach(face -> unmarked.remove(face.name()));
         }
         return new MarkedPhoto(
-                new PhotoFaces(names, faces), Optional.of(new Item(owner, file.id())), file.countPixels());
+                new PhotoFaces(names, faces, isIncomplete),
+                Optional.of(new Item(owner, file.id())),
+                file.countPixels());
     }
 
     private List<Part> readParts(Owner owner, FeedApi.ItemKey photo) {
@@ -106,16 +114,16 @@ record FaceFinder(Workspace workspace) {
                 : List.of();
     }
 
-    /** Immich's rectangles fit its own preview, and an imported copy unless the photo was cropped or turned there. */
-    private List<Face> askImmich(Owner owner, Part part, Part file) {
+    /** Immich's rectangles fit its own preview, and an imported copy unless the photo was cropped or turned there. Empty if it fails. */
+    private Optional<List<Face>> askImmich(Owner owner, Part part, Part file) {
         return workspace
                 .ask(ImmichApi.FIND, new ImmichApi.FindAsset(owner, part.id()))
                 .asset()
                 .map(asset -> workspace
                         .ask(ImmichApi.FACES, new ImmichApi.ReadFaces(asset))
-                        .regions())
-                .map(regions -> part.isShown() ? regions.faces() : file.place(regions))
-                .orElse(List.of());
+                        .regions()
+                        .map(regions -> part.isShown() ? regions.faces() : file.place(regions)))
+                .orElse(Optional.of(List.of()));
     }
 
     /** Attributes can also come from an export that somebody has edited. */

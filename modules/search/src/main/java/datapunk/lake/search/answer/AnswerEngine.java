@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,13 +100,23 @@ public final class AnswerEngine {
         HistoryQuery query = admit(given);
         QueryValidator.require(
                 offset <= Aggregation.MAX_OFFSET, "`offset` must be at most 50,000. Choose a shorter period.");
+        Outcome outcome = answerAdmitted(query, offset, limit);
+        return hasSubject(query, Subject.PURCHASES::equals) && PurchaseFacts.hasPendingScans(data)
+                ? new Outcome(outcome.answer(), outcome.unanswered(), true)
+                : outcome;
+    }
+
+    private static boolean hasSubject(HistoryQuery query, Predicate<Subject> test) {
+        return listParts(query).stream().map(HistoryQuery::subject).anyMatch(test);
+    }
+
+    private Outcome answerAdmitted(HistoryQuery query, int offset, OptionalInt limit) throws IOException {
         if (query.operation() == Operation.COMPARE) {
             return new SideComparison(this, query).answer(offset, limit);
         }
-        if (listParts(query).stream()
-                        .anyMatch(
-                                part -> IndexedSubjects.contains(part.subject()) || part.subject() == Subject.PURCHASES)
-                && !data.openIndex().snapshot().isCurrent()) {
+        if ((hasSubject(query, IndexedSubjects::contains)
+                        && !data.openIndex().snapshot().isCurrent())
+                || (hasSubject(query, Subject.PURCHASES::equals) && PurchaseFacts.isLagging(data))) {
             return decline(Reason.INDEXING, query);
         }
         if (!query.conditions().shows().isEmpty()

@@ -97,7 +97,7 @@ final class CallerNames implements NameLookup {
     private boolean findTitle(Subject subject, String words) throws IOException {
         return switch (subject) {
             case SPENDING -> SpendingFacts.hasTitle(data, words);
-            case PURCHASES -> PurchaseFacts.hasTitle(data, words);
+            case PURCHASES -> PurchaseFacts.mayHaveTitle(data, words);
             default ->
                 RecordKind.of(subject).isPresent()
                         ? RecordTitles.exists(data, subject, words)
@@ -110,9 +110,10 @@ final class CallerNames implements NameLookup {
         return SpendingFacts.hasCounterparty(data, words);
     }
 
+    /** An answer that waits for the index counts, so that a delay does not change how a question is read. */
     @Override
     public boolean hasAnswer(HistoryQuery query) {
-        return look(() -> isAnswered(query));
+        return look(() -> isAnswered(query, Set.of(Reason.AMBIGUOUS, Reason.INDEXING)));
     }
 
     @Override
@@ -122,19 +123,19 @@ final class CallerNames implements NameLookup {
         return fit != Fit.NONE;
     }
 
-    /** Asks for the last record with one condition. */
+    /** Asks for the last record with one condition. A name with several meanings counts as found. */
     private boolean hasRecord(Subject subject, String condition, String value) throws IOException {
         Map<String, String> fields =
                 Map.of("operation", "last", "subject", RecordJson.toCode(subject), condition, value);
-        return isAnswered(new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read());
+        return isAnswered(
+                new HistoryQueryReader(name -> Optional.ofNullable(fields.get(name))).read(), Set.of(Reason.AMBIGUOUS));
     }
 
-    /** A name with several meanings counts as found. */
-    private boolean isAnswered(HistoryQuery query) throws IOException {
+    private boolean isAnswered(HistoryQuery query, Set<Reason> accepted) throws IOException {
         try {
             Outcome outcome = engine.answer(query, 0, OptionalInt.of(1));
             return outcome.unanswered()
-                    .map(one -> one.reason() == Reason.AMBIGUOUS)
+                    .map(one -> accepted.contains(one.reason()))
                     .orElse(true);
         } catch (FaultException e) {
             if (Set.of("api-key-forbidden", "question-invalid", "name-unknown")

@@ -1,6 +1,7 @@
 package datapunk.lake.search.answer;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.search.AnswersApi.AnswerProblem;
 import datapunk.lake.bus.search.AnswersApi.NotUnderstood;
 import datapunk.lake.bus.search.AnswersApi.Outcome;
 import datapunk.lake.bus.search.AnswersApi.Reason;
@@ -100,13 +101,20 @@ public final class TypedQuestion {
                             isCapitalised ? Character.toUpperCase(word.charAt(0)) + word.substring(1) : word));
         }
         return new SearchAnswer(
-                outcome, understood.corrections(), corrected.equals(text) ? "" : corrected, Optional.empty());
+                outcome,
+                understood.corrections(),
+                corrected.equals(text) ? "" : corrected,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private SearchAnswer explain(List<String> unknownWords) throws IOException {
         var nearest = new NearestQuestions(parser, text);
         if (!nearest.isAboutUser()) {
             return SearchAnswer.NONE;
+        }
+        if (!data.openIndex().snapshot().isCurrent()) {
+            return SearchAnswer.NONE.with(AnswerProblem.INDEXING);
         }
         Optional<Proposal> proposal = findAnswerable(nearest.propose(unknownWords)
                 .filter(this::isAdmitted)
@@ -116,7 +124,7 @@ public final class TypedQuestion {
                 unknownWords.isEmpty() ? proposal.map(Proposal::leftOut).orElse(List.of()) : unknownWords;
         var notUnderstood =
                 new NotUnderstood(words, proposal.map(Proposal::text).orElse(""));
-        return new SearchAnswer(Outcome.NONE, List.of(), "", Optional.of(notUnderstood));
+        return new SearchAnswer(Outcome.NONE, List.of(), "", Optional.of(notUnderstood), Optional.empty());
     }
 
     private boolean isAdmitted(Proposal proposal) {

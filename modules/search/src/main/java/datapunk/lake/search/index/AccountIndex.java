@@ -1,5 +1,6 @@
 package datapunk.lake.search.index;
 
+import datapunk.lake.bus.media.PendingTexts;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.bus.store.feed.FeedApi.Presence;
 import datapunk.lake.bus.store.feed.FeedApi.Watermark;
@@ -66,14 +67,23 @@ public final class AccountIndex {
         return head.backlog() > PRIORITY_BACKLOG;
     }
 
-    /** A snapshot for a search, which has the latest commit unless indexing it takes long. */
+    /**
+     * The texts that are still to come. A text that is stored later is among them, so a snapshot that is taken afterwards
+     * misses none unnoticed.
+     */
+    public PendingTexts countPendingTexts() {
+        return feed.countPendingTexts();
+    }
+
+    /** A snapshot for a search, which has the latest commit unless indexing it takes long. It waits for no text. */
     public IndexSnapshot forSearch() throws IOException {
         searches.increment();
+        PendingTexts texts = countPendingTexts();
         Head head;
         try (View view = words.acquire()) {
             head = head(view);
             if (isCurrent(view, head)) {
-                return snapshot(view, head, true, false);
+                return snapshot(view, head, new IndexLag(false, texts), false);
             }
         }
         requestUpdate.run();
@@ -87,16 +97,16 @@ public final class AccountIndex {
         }
         try (View view = words.acquire()) {
             Head latest = head(view);
-            return snapshot(
-                    view, latest, isCurrent(view, latest) || view.commit().covers(head), false);
+            boolean isCurrent = isCurrent(view, latest) || view.commit().covers(head);
+            return snapshot(view, latest, new IndexLag(!isCurrent, texts), false);
         }
     }
 
-    /** A snapshot as the index is now. It has all notes, but perhaps not all places and trips. */
+    /** A snapshot as the index is now. It has all notes, but perhaps not all places and trips, and counts no texts. */
     public IndexSnapshot forBackground() throws IOException {
         try (View view = words.acquire()) {
             Head head = head(view);
-            return snapshot(view, head, isCurrent(view, head), true);
+            return snapshot(view, head, new IndexLag(!isCurrent(view, head), PendingTexts.NONE), true);
         }
     }
 
@@ -131,13 +141,13 @@ public final class AccountIndex {
         return view.commit().belongsTo(head) && head.backlog() == 0;
     }
 
-    private IndexSnapshot snapshot(View view, Head head, boolean isCurrent, boolean onlyNotes) throws IOException {
+    private IndexSnapshot snapshot(View view, Head head, IndexLag lag, boolean onlyNotes) throws IOException {
         DerivedIndex.Contents contents = derived.at(head, onlyNotes);
         if (view.commit().belongsTo(head)) {
-            return new IndexSnapshot(this, view.reader(), contents, head, isCurrent);
+            return new IndexSnapshot(this, view.reader(), contents, head, lag);
         }
         try (View empty = View.empty(Commit.NONE)) {
-            return new IndexSnapshot(this, empty.reader(), contents, head, false);
+            return new IndexSnapshot(this, empty.reader(), contents, head, new IndexLag(true, lag.texts()));
         }
     }
 }

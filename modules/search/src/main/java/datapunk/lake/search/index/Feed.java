@@ -2,6 +2,9 @@ package datapunk.lake.search.index;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.mail.ContactApi;
+import datapunk.lake.bus.media.DocumentApi;
+import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.media.PendingTexts;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
@@ -34,6 +37,10 @@ public record Feed(Bus bus, Owner owner) {
     FeedApi.Head head(Watermark after) {
         return bus.ask(FeedApi.HEAD, new FeedApi.ReadHead(owner, Kinds.FOLLOWED, after))
                 .await();
+    }
+
+    PendingTexts countPendingTexts() {
+        return bus.ask(DocumentApi.PENDING, new MediaApi.Account(owner)).await();
     }
 
     /** Much cheaper than the head, because it counts no backlog. */

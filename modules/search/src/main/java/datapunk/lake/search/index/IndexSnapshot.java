@@ -32,7 +32,7 @@ public final class IndexSnapshot implements Closeable {
     private final int firstDerived;
     private final IndexReader.@Nullable CacheHelper itemsIdentity;
     private final Head head;
-    private final boolean isCurrent;
+    private final IndexLag lag;
 
     /** Receives a document with its record. */
     public interface RecordConsumer {
@@ -40,7 +40,7 @@ public final class IndexSnapshot implements Closeable {
         void accept(int doc, FeedItem item) throws IOException;
     }
 
-    IndexSnapshot(AccountIndex account, IndexReader items, DerivedIndex.Contents contents, Head head, boolean isCurrent)
+    IndexSnapshot(AccountIndex account, IndexReader items, DerivedIndex.Contents contents, Head head, IndexLag lag)
             throws IOException {
         this.account = account;
         this.reader = new MultiReader(new IndexReader[] {items, contents.reader()}, false);
@@ -49,7 +49,7 @@ public final class IndexSnapshot implements Closeable {
         this.firstDerived = items.maxDoc();
         this.itemsIdentity = items.getReaderCacheHelper();
         this.head = head;
-        this.isCurrent = isCurrent;
+        this.lag = lag;
     }
 
     /** The documents. */
@@ -64,7 +64,12 @@ public final class IndexSnapshot implements Closeable {
 
     /** Whether it has everything that was committed when it was requested. */
     public boolean isCurrent() {
-        return isCurrent;
+        return !lag.isBehind();
+    }
+
+    /** What it lacks, including the texts that are not committed yet. */
+    public IndexLag lag() {
+        return lag;
     }
 
     /** The number of items. */

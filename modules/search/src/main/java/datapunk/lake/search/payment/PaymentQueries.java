@@ -73,7 +73,8 @@ public final class PaymentQueries {
         Optional<String> next = rows.size() > page.size()
                 ? Optional.of(page.getLast().id().text() + page.getLast().bookedOn())
                 : Optional.empty();
-        return new PaymentList(page, next, request.after().isEmpty() ? Optional.of(addUp(request)) : Optional.empty());
+        return new PaymentList(
+                page, next, request.after().isEmpty() ? Optional.of(addUp(request)) : Optional.empty(), "");
     }
 
     /** Lists all booked payments, the earliest first. No row is kept, because it is several times as large. */

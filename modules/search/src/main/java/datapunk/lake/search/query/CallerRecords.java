@@ -56,6 +56,11 @@ public final class CallerRecords implements VisibleRecords {
         return ResultId.findAll(visible, ids);
     }
 
+    /** Returns the kinds of which the caller may read any record, as a mask of {@link Kinds}. */
+    public long findReadableKinds() {
+        return readable.findPossibleKinds();
+    }
+
     /** Whether any document matches. */
     public boolean exists(Query query) throws IOException {
         return visible.exists(query);

@@ -4,6 +4,7 @@ import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.IndexLag;
 import datapunk.lake.search.index.IndexSnapshot;
 import java.io.IOException;
 import java.util.List;
@@ -62,6 +63,13 @@ final class Matcher {
 
     RecordFilter filter() {
         return filter;
+    }
+
+    /** See {@link IndexLag#findIncompleteKinds}. Only the texts of kinds that can match count. */
+    long findIncompleteKinds(long withTexts) {
+        return snapshot.lag()
+                .findIncompleteKinds(
+                        withTexts & filter.kinds() & filter.readable().findPossibleKinds());
     }
 
     void forEach(Query query, Visitor visitor) throws IOException {

@@ -23,6 +23,9 @@ final class Meaning {
     static final String LOADING_NOTICE =
             "The search model is still loading, so only words were searched. Try again in a few seconds.";
 
+    private static final String PARTIAL_NOTICE =
+            "Search by meaning is still loading, so some similar results may be missing. Try again in a few seconds.";
+
     private static final Duration LOAD_LIMIT = Duration.ofSeconds(2);
 
     /** The number of texts that a search by meaning alone returns. */
@@ -40,6 +43,7 @@ final class Meaning {
     private final Embedder embedder;
     private final Matcher matcher;
     private final boolean isSwitchedOn;
+    private final boolean isLoaded;
 
     /** The nearest documents in order, and which documents are not embedded yet. */
     record Nearest(List<Neighbour> neighbours, IntPredicate isWaiting) {
@@ -63,8 +67,15 @@ final class Meaning {
         this.vectors = vectors;
         this.embedder = embedder;
         this.matcher = matcher;
-        this.isSwitchedOn =
-                embedder.dimensions() == 0 || vectors.refresh(LOAD_LIMIT).isEnabled();
+        Optional<AccountVectors.Loaded> loaded =
+                embedder.dimensions() == 0 ? Optional.empty() : Optional.of(vectors.refresh(LOAD_LIMIT));
+        isSwitchedOn = loaded.map(AccountVectors.Loaded::isEnabled).orElse(true);
+        isLoaded = loaded.map(AccountVectors.Loaded::isComplete).orElse(true);
+    }
+
+    /** Says so if the time was up before all embeddings were loaded. */
+    Optional<String> findPartialNotice() {
+        return isLoaded ? Optional.empty() : Optional.of(PARTIAL_NOTICE);
     }
 
     /** Whether the model knows the language of a query, or else of its best matches. In doubt it does. */

@@ -70,6 +70,11 @@ public final class PhotoCandidates {
                 request.owner(), subject, language, taken, isFiltered ? FILTERED_SIZE : UNFILTERED_SIZE));
     }
 
+    /** Whether the index is behind, so that some photos may be missing among the candidates. */
+    public boolean isIndexing() {
+        return !matcher.snapshot().isCurrent();
+    }
+
     /** Loads the first of these photos that are candidates, in the same order. */
     public List<SearchHit> load(List<ItemId> ranked) throws IOException {
         Set<ItemId> wanted = Set.copyOf(ranked);

@@ -26,6 +26,11 @@ record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> f
         return new ReadableRecords(kinds, allowed.contains(KindGroup.CHATS), fileKinds, files.keySet());
     }
 
+    /** The kinds of which any record may be readable. */
+    long findPossibleKinds() {
+        return hasChats ? kinds | fileKinds : kinds;
+    }
+
     boolean contains(Columns document) throws IOException {
         long kind = 1L << document.kind();
         return ((fileKinds & kind) != 0 && files.contains(document.key().id())) ? hasChats : (kinds & kind) != 0;

@@ -52,9 +52,11 @@ record ResultId(long time, UUID item) {
                 found = new ResultId(photo.get().start(), photo.get().id()).findIndexed(visible);
             }
         }
-        return found.orElseThrow(
-                () -> Fault.missing("record-unknown", "Record not found. It may have been removed; search again.")
-                        .exception());
+        String advice = visible.snapshot().isCurrent()
+                ? "It may have been removed; search again."
+                : "It may have been removed, or not be indexed yet; search again when indexing has finished.";
+        return found.orElseThrow(() ->
+                Fault.missing("record-unknown", "Record not found. " + advice).exception());
     }
 
     /** Finds the documents of many results with one pass over the index; faults as for {@link #find}. */

@@ -14,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.index.WholeTitles;
 import datapunk.lake.search.people.PersonFilter;
 import datapunk.lake.search.people.RosterCache;
@@ -139,7 +140,8 @@ public final class Search {
                 found.record().files(),
                 hit.payment(),
                 hit.order(),
-                hit.isCancelled());
+                hit.isCancelled(),
+                snapshot.lag().texts().has(found.record().kind()));
     }
 
     /** The times that a place filter matches. */
@@ -183,7 +185,13 @@ public final class Search {
                 hasCorrections ? words.corrections() : List.of(),
                 plan.notice(),
                 content.notice(),
-                !isCurrent);
+                findIncompleteKinds() != 0);
+    }
+
+    /** Filters need no text, except that the date of a document can come from its file. */
+    private long findIncompleteKinds() {
+        boolean usesTexts = !parsed.parts().isEmpty() || original.isPresent();
+        return matcher.findIncompleteKinds(usesTexts ? Kinds.ALL : Kinds.of(ObservationKind.DOCUMENT.code()));
     }
 
     /**
@@ -192,8 +200,9 @@ public final class Search {
      * @param exact those that have every word as it was typed, or another form of it
      * @param byWords also those with only some of the words, with a longer word or with a corrected spelling
      * @param all also those that are similar in meaning, or show what was asked for
+     * @param incompleteKinds a mask of the {@link Kinds} that may have other results once everything is indexed
      */
-    public record Matches(FixedBitSet exact, FixedBitSet byWords, FixedBitSet all) {}
+    public record Matches(FixedBitSet exact, FixedBitSet byWords, FixedBitSet all, long incompleteKinds) {}
 
     /** Finds all results, without ranking them. */
     public Matches listMatches(AccountVectors vectors, Embedder embedder, AccountPhotos photos) throws IOException {
@@ -216,7 +225,7 @@ public final class Search {
         FixedBitSet all = byWords.clone();
         plan.fusion().scores().keySet().forEach(all::set);
         content.photos().forEach(photo -> all.set(photo.doc()));
-        return new Matches(exact, byWords, all);
+        return new Matches(exact, byWords, all, findIncompleteKinds());
     }
 
     /** Lists the documents that a search for photos finds, without ranking them. Empty unless all photos were searched by content. */

@@ -69,13 +69,14 @@ record SearchPlanner(
         int limit = mode == Mode.HYBRID ? Fusion.DEPTH : Integer.MAX_VALUE;
         if (isAutomatic
                 && !(nearest.get().neighbours().isEmpty() && content.photos().isEmpty())) {
-            return new Plan(mode, query, addScores(nearest.get(), best, embedder, text, limit), Optional.empty());
+            return new Plan(
+                    mode, query, addScores(nearest.get(), best, embedder, text, limit), meaning.findPartialNotice());
         }
         List<Neighbour> similar =
                 nearest.get().neighbours().stream().limit(limit).toList();
         Fusion fusion = Fusion.mergeByRank(
                 best, similar, content.photos(), nearest.get().isWaiting());
-        return new Plan(mode, query, fusion, Optional.empty());
+        return new Plan(mode, query, fusion, meaning.findPartialNotice());
     }
 
     /**

@@ -58,6 +58,11 @@ public final class TextCandidates {
         return parsed;
     }
 
+    /** Whether some of these texts are not indexed yet. */
+    public boolean isIndexing() {
+        return matcher.findIncompleteKinds(KINDS) != 0;
+    }
+
     /** The typos of the question. */
     public List<Correction> listCorrections() {
         return words.corrections();

@@ -91,11 +91,12 @@ public final class QuoteFinder {
                 ? rankByMeaning(
                         select(passages, MIN_COVERAGE_WITH_MEANING, EMBEDDED_PASSAGES), question.get(), embedder)
                 : select(passages, MIN_COVERAGE, QUOTES);
-        return new Quotes(best.stream()
+        List<Quote> quotes = best.stream()
                 .limit(QUOTES)
                 .filter(passage -> isCloseTo(passage, best.getFirst()))
                 .map(this::toQuote)
-                .toList());
+                .toList();
+        return new Quotes(quotes, candidates.isIndexing());
     }
 
     private List<ScoredPassage> scoreRecords(List<Integer> docs) throws IOException {

@@ -31,6 +31,10 @@ import org.apache.lucene.search.PhraseQuery;
  * Thread-safe.
  */
 public final class TotalFinder {
+    /** The records that are read, as a mask of {@link Kinds}. */
+    public static final long KINDS =
+            Kinds.of(ObservationKind.MESSAGE.code()) | Kinds.of(ObservationKind.DOCUMENT.code());
+
     /** What the user wrote is no receipt of theirs, and neither is an advert. */
     private static final Set<String> OTHER_LABELS = Set.of(
             "Sent",
@@ -53,7 +57,6 @@ public final class TotalFinder {
 
     /** Lists them, the oldest first. */
     synchronized List<StatedTotal> find(CallerRecords records) throws IOException {
-        long kinds = Kinds.of(ObservationKind.MESSAGE.code()) | Kinds.of(ObservationKind.DOCUMENT.code());
         var query = new BooleanQuery.Builder();
         Stream.concat(LabelledTotal.KEY_PHRASES.stream(), ReceiptText.CANCELLATION_WORDS.stream())
                 .forEach(phrase -> query.add(new PhraseQuery(Documents.WORDS, phrase.split(" ", -1)), Occur.SHOULD));
@@ -61,7 +64,7 @@ public final class TotalFinder {
         Map<Long, Optional<StatedTotal>> current = new HashMap<>();
         List<Integer> unread = new ArrayList<>();
         records.forEachNumbered(query.build(), (doc, columns) -> {
-            if ((kinds & (1L << columns.kind())) != 0) {
+            if ((KINDS & (1L << columns.kind())) != 0) {
                 Optional<StatedTotal> total = known.get(columns.version());
                 if (total == null) {
                     unread.add(doc);

@@ -52,6 +52,9 @@ public final class ItemSelector {
     private final Set<SelectedItem> items = new HashSet<>();
     private final List<String> aliases = new ArrayList<>();
 
+    /** Whether the same request may select other items once everything is indexed. That is never so for IDs alone. */
+    private boolean isIncomplete;
+
     /** Starts with the results that the request names by ID. */
     public ItemSelector(IndexSnapshot snapshot, MatchApi.FindItems request) throws IOException {
         this.records = new CallerRecords(snapshot, Set.of(KindGroup.values()), request.zone());
@@ -68,11 +71,14 @@ public final class ItemSelector {
         chosen.or(request.limits().withPartial() ? matches.byWords() : matches.exact());
         reasons.put("partial", subtract(matches.byWords(), matches.exact()));
         reasons.put("meaning", subtract(matches.all(), matches.byWords()));
+        long leftOut = unwanted.stream().mapToLong(Kinds::of).reduce(0, (a, b) -> a | b);
+        isIncomplete |= (matches.incompleteKinds() & ~leftOut) != 0;
     }
 
     /** Adds everything about a person. */
     public void addPerson(RosterCache rosters, String idOrName) throws IOException {
         var person = new PersonRecords(rosters.read(records), records, idOrName);
+        isIncomplete |= !records.snapshot().isCurrent();
         var own = new FixedBitSet(chosen.length());
         var shared = new FixedBitSet(chosen.length());
         Set<UUID> cards = Set.copyOf(person.listCards());
@@ -135,9 +141,7 @@ public final class ItemSelector {
             stays.put(reason, subtract(subtract(docs, selected), excepted).cardinality());
         });
         return new MatchApi.FoundItems(
-                List.copyOf(items),
-                new Preview(kinds, includes, stays, !records.snapshot().isCurrent()),
-                List.copyOf(aliases));
+                List.copyOf(items), new Preview(kinds, includes, stays, isIncomplete), List.copyOf(aliases));
     }
 
     private void add(Columns columns) throws IOException {

@@ -8,7 +8,9 @@ import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction.LinkPayment;
+import datapunk.lake.search.booking.Booking;
 import datapunk.lake.search.booking.BookingQueries;
+import datapunk.lake.search.booking.Order;
 import datapunk.lake.search.payment.PaymentQueries;
 import io.vertx.sqlclient.Pool;
 import java.util.List;
@@ -24,8 +26,9 @@ public final class MoneyQueries {
             Reservation.TOO_LARGE.code(),
             "This account has too many payments to work out its spending. Raise LAKE_HEAP (or -Xmx).");
 
-    private static final Set<ObservationKind> KINDS =
-            Set.of(ObservationKind.PAYMENT, ObservationKind.BOOKING, ObservationKind.PURCHASE);
+    private static final Fault TOO_MANY_PURCHASES = Fault.user(
+            Reservation.TOO_LARGE.code(),
+            "This account has too many bookings or orders to read them at once. Raise LAKE_HEAP (or -Xmx).");
 
     private final Bus bus;
     private final PaymentQueries payments;
@@ -40,9 +43,9 @@ public final class MoneyQueries {
         emails = new EmailQueries(pool);
     }
 
-    /** Returns the head, whose backlog is that of these records after a generation. */
-    FeedApi.Head readHead(Owner owner, long generation) {
-        return bus.ask(FeedApi.HEAD, new FeedApi.ReadHead(owner, KINDS, FeedApi.Watermark.after(generation)))
+    /** Returns the head, whose backlog is that of some kinds after a generation. */
+    FeedApi.Head readHead(Owner owner, Set<ObservationKind> kinds, long generation) {
+        return bus.ask(FeedApi.HEAD, new FeedApi.ReadHead(owner, kinds, FeedApi.Watermark.after(generation)))
                 .await();
     }
 
@@ -55,6 +58,21 @@ public final class MoneyQueries {
                     new PaymentEdits(edits, edits.isEmpty() ? Map.of() : payments.readReplacements(owner)),
                     bookings.listBookings(owner),
                     bookings.listOrders(owner));
+        });
+    }
+
+    List<Booking> listBookings(Owner owner, RequestScope request) {
+        return listPurchases(owner, request, bookings::listBookings);
+    }
+
+    List<Order> listOrders(Owner owner, RequestScope request) {
+        return listPurchases(owner, request, bookings::listOrders);
+    }
+
+    private <T> List<T> listPurchases(Owner owner, RequestScope request, Function<Owner, List<T>> query) {
+        return runWithinBudget(owner, request, () -> {
+            Reservation.current().orElseThrow().refuseWith(TOO_MANY_PURCHASES);
+            return query.apply(owner);
         });
     }
 

@@ -25,7 +25,6 @@ public final class MoneyRecords {
 
     private final List<BookedPayment> payments;
     private final List<Booking> bookings;
-    private final List<Order> orders;
     private final Map<UUID, BookedPayment> byId = new HashMap<>();
     private final Map<UUID, Optional<BookedPayment>> transfers = new HashMap<>();
 
@@ -34,7 +33,6 @@ public final class MoneyRecords {
         this.payments = payments;
         this.edits = edits;
         this.bookings = bookings;
-        this.orders = orders;
         receipts = new ReceiptIndex(bookings, orders);
         payments.forEach(payment -> byId.put(payment.id().item(), payment));
         Map<String, String> names = new HashMap<>();
@@ -58,11 +56,6 @@ public final class MoneyRecords {
     /** Lists the bookings, cancelled ones too, the earliest first. */
     public List<Booking> listBookings() {
         return bookings;
-    }
-
-    /** Lists the purchases of all groups, cancelled ones too, the earliest first. */
-    public List<Order> listOrders() {
-        return orders;
     }
 
     /** Finds a payment whatever the time in its ID, which differs between the lists of a wall-clock time. */

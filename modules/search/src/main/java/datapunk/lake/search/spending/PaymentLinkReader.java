@@ -55,8 +55,8 @@ public final class PaymentLinkReader {
         emails = query -> queries.readEmails(asker.owner(), request, query);
     }
 
-    /** Answers {@link SpendingApi#LINKS}. */
-    public PaymentLinks read(ItemId id) {
+    /** Answers {@link SpendingApi#LINKS}. While attachments are pending, one of them may be the receipt. */
+    public PaymentLinks read(ItemId id, boolean hasPendingAttachments) {
         BookedPayment payment = require(id);
         Optional<BookedPayment> expense = Optional.of(payment).filter(money::isExpense);
         var finder = new ReceiptFinder(asker, money, emails, payment);
@@ -81,7 +81,8 @@ public final class PaymentLinkReader {
                                 .limit(MAX_CANDIDATES)
                                 .map(this::describe)
                                 .toList(),
-                        expense.isPresent() ? listPlaces(payment, receipt) : List.of()));
+                        expense.isPresent() ? listPlaces(payment, receipt) : List.of()),
+                expense.isPresent() && hasPendingAttachments);
     }
 
     /** Answers {@link SpendingApi#CHECK}. */

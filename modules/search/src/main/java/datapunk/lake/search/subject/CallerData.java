@@ -50,6 +50,8 @@ public final class CallerData implements Closeable {
     private final RosterCache rosters;
     private final AccountPhotos photos;
     private final Supplier<MoneyRecords> currentMoney;
+    private final Supplier<List<Booking>> bookings;
+    private final Supplier<List<Order>> orders;
     private final TotalFinder totals;
     private final Map<String, Optional<FixedBitSet>> photosShowing = new HashMap<>();
     private final Map<Long, Map<String, JsonObject>> agendas = new HashMap<>();
@@ -66,6 +68,8 @@ public final class CallerData implements Closeable {
             RosterCache rosters,
             AccountPhotos photos,
             Supplier<MoneyRecords> money,
+            Supplier<List<Booking>> bookings,
+            Supplier<List<Order>> orders,
             TotalFinder totals) {}
 
     /** The data of the asker's account. */
@@ -76,6 +80,8 @@ public final class CallerData implements Closeable {
         rosters = sources.rosters();
         photos = sources.photos();
         currentMoney = sources.money();
+        bookings = sources.bookings();
+        orders = sources.orders();
         totals = sources.totals();
     }
 
@@ -117,14 +123,12 @@ public final class CallerData implements Closeable {
 
     /** Returns the bookings if the asker may read them, cancelled ones too, the earliest first. */
     public List<Booking> readBookings() {
-        return allows(KindGroup.BOOKINGS) ? readMoney().listBookings() : List.of();
+        return allows(KindGroup.BOOKINGS) ? bookings.get() : List.of();
     }
 
     /** Returns the purchases that the asker may read, cancelled ones too, the earliest first. */
     public List<Order> readOrders() {
-        return readMoney().listOrders().stream()
-                .filter(order -> allows(order.group()))
-                .toList();
+        return orders.get().stream().filter(order -> allows(order.group())).toList();
     }
 
     /** Returns the bookings, orders and totals of texts that the asker may read, each purchase once. */
@@ -137,6 +141,11 @@ public final class CallerData implements Closeable {
                             .toList();
         }
         return purchases;
+    }
+
+    /** Whether the asker may read emails, and the text of some of their attachments is still to come. */
+    public boolean hasPendingAttachments() {
+        return allows(KindGroup.MAIL) && index.countPendingTexts().has(ObservationKind.MESSAGE);
     }
 
     /** Returns the appointments of an {@link EntryQuestions.Agenda} by their IDs. */

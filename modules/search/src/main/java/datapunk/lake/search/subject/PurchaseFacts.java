@@ -4,8 +4,10 @@ import datapunk.lake.bus.search.HistoryConditions;
 import datapunk.lake.bus.search.HistoryQuery;
 import datapunk.lake.bus.search.HistoryQuery.Operation;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.IndexLag;
 import datapunk.lake.search.receipt.Purchase;
 import datapunk.lake.search.receipt.PurchaseKind;
+import datapunk.lake.search.receipt.TotalFinder;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -36,10 +38,30 @@ public final class PurchaseFacts {
                 .orElse(GROUPS.stream().anyMatch(data::allows) ? Set.of() : GROUPS);
     }
 
-    /** Whether a purchase that the caller may read has some words. */
-    public static boolean hasTitle(CallerData data, String words) throws IOException {
+    /**
+     * Whether a purchase that the caller may read has some words. While some are missing, any words may be theirs. The
+     * question then waits for them, instead of being read as another one.
+     */
+    public static boolean mayHaveTitle(CallerData data, String words) throws IOException {
         Predicate<String> hasWords = TitleWords.compile(words);
-        return data.readPurchases().stream().anyMatch(purchase -> hasWords.test(purchase.words()));
+        return GROUPS.stream().anyMatch(data::allows)
+                && (isLagging(data)
+                        || data.readPurchases().stream().anyMatch(purchase -> hasWords.test(purchase.words())));
+    }
+
+    /** Whether the index is behind, or emails and documents that the caller may read have files that are not read yet. */
+    public static boolean isLagging(CallerData data) throws IOException {
+        IndexLag lag = data.openIndex().snapshot().lag();
+        return lag.isBehind() || lag.isExtracting(findTextKinds(data));
+    }
+
+    /** Whether some of these files wait for text recognition. That can take days, so a question does not wait for it. */
+    public static boolean hasPendingScans(CallerData data) throws IOException {
+        return data.openIndex().snapshot().lag().isRecognising(findTextKinds(data));
+    }
+
+    private static long findTextKinds(CallerData data) throws IOException {
+        return TotalFinder.KINDS & data.openIndex().findReadableKinds();
     }
 
     static void read(FactScan scan) throws IOException {

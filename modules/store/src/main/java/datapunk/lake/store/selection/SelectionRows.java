@@ -140,7 +140,7 @@ final class SelectionRows {
 
     /** Starts an action. Repeating the request changes nothing, and an undo need not wait for the hiding to finish. */
     Selection start(SelectionApi.Start asked) throws SQLException {
-        StoredSelection stored = lock();
+        StoredSelection stored = lock().requireComplete();
         Action previous = stored.view().action().orElse(Action.DELETE);
         if (stored.isRunning()) {
             if (previous == asked.action()

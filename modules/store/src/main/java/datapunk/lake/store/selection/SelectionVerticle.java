@@ -111,10 +111,12 @@ public final class SelectionVerticle extends VerticleBase {
     private Future<Contents> listContents(Target target) {
         Set<ObservationKind> kinds = EnumSet.noneOf(ObservationKind.class);
         Set<ItemId> items = new HashSet<>();
-        return readBatches(target, (_, batch, shown) -> {
+        return read(target)
+                .map(StoredSelection::requireComplete)
+                .compose(_ -> readBatches(target, (_, batch, shown) -> {
                     batch.members().forEach(member -> kinds.add(member.item().kind()));
                     shown.values().forEach(items::addAll);
-                })
+                }))
                 .compose(_ -> jobs.read(connection -> new SelectionRows(connection, target).listAttachments()))
                 .map(files -> new Contents(Set.copyOf(kinds), Set.copyOf(items), Set.copyOf(files)));
     }

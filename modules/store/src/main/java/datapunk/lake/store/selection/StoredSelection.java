@@ -1,6 +1,7 @@
 package datapunk.lake.store.selection;
 
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.selection.SelectionApi;
 import datapunk.lake.bus.store.selection.SelectionApi.Action;
 import datapunk.lake.bus.store.selection.SelectionApi.Preview;
 import datapunk.lake.bus.store.selection.SelectionApi.Selection;
@@ -41,6 +42,14 @@ record StoredSelection(Selection view, ZoneId zone, OriginalsPolicy originals, b
                 parse(OriginalsPolicy.class, row.getString("originals")),
                 row.getBoolean("attachments"),
                 row.getInt("run"));
+    }
+
+    /** Keeps a part of the results from being taken for all. What an action has begun can be continued and undone. */
+    StoredSelection requireComplete() {
+        if (view.preview().indexing() && view.status() == Status.READY) {
+            throw SelectionApi.INCOMPLETE.exception();
+        }
+        return this;
     }
 
     boolean isRunning() {

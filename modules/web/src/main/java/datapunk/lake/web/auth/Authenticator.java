@@ -110,7 +110,6 @@ public final class Authenticator {
     private Future<String> explainMissing(String wanted) {
         return bus.ask(ShardStoreApi.ENTRIES, new ShardStoreApi.ReadEntries(Optional.empty(), Optional.empty()))
                 .map(all -> AccountName.find(wanted, all.entries(), DirectoryEntry::account, DirectoryEntry::name))
-                .otherwise(Optional.empty())
                 .map(found -> found.map(entry -> entry.name() + " is on the shard " + entry.shard()
                                 + ". Run the command on that shard's server.")
                         .orElseGet(() -> "No account has the name or ID \"" + wanted + "\". List accounts with: "

@@ -43,7 +43,7 @@ public record FormerImmichIds(Bus bus) {
         }
         bus.ask(ImmichApi.FIND_CURRENT, new ImmichApi.FindAsset(Caller.of(ctx).owner(), id.get()))
                 .map(ImmichApi.Current::id)
-                .otherwise(Optional.empty())
+                .onFailure(ctx::fail)
                 .onSuccess(found -> found.ifPresentOrElse(
                         current -> ctx.put(REROUTED, true)
                                 .reroute(ctx.request().uri().replace(id.get().text(), current.text())),

@@ -18,7 +18,7 @@ final class SearchRequestParser {
     /** All parameters of the route. */
     static final List<String> NAMES = List.of(
             "q", "mode", "parse", "limit", "after", "sort", "from", "to", "zone", "kind", "person", "place", "like",
-            "days", "linked", "answer", "quotes");
+            "days", "linked", "answer", "quotes", "wait");
 
     private static final int DEFAULT_LIMIT = 20;
 

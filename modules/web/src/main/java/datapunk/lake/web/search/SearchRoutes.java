@@ -6,10 +6,9 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.search.AnswersApi;
-import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
 import datapunk.lake.bus.search.ImmichSearchApi;
+import datapunk.lake.bus.search.QuestionReply;
 import datapunk.lake.bus.search.QuotesApi;
-import datapunk.lake.bus.search.QuotesApi.Quotes;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.web.api.GenerationHeader;
@@ -72,20 +71,15 @@ public final class SearchRoutes {
         boolean days = new Params(values).flag("days", false);
         boolean wantsAnswer = new Params(values).flag("answer", true);
         boolean wantsQuotes = new Params(values).flag("quotes", wantsAnswer);
+        boolean waits = new Params(values).flag("wait", false);
         RequestScope scope = Responses.scopeOf(ctx);
         Future<SearchResults> found = bus.ask(SearchApi.SEARCH, request, scope);
-        Future<SearchAnswer> outcome = wantsAnswer
-                ? bus.ask(AnswersApi.INTERPRET, new AnswersApi.Interpret(request, GenerationHeader.read(ctx)), scope)
-                        .otherwise(SearchAnswer.NONE)
-                : Future.succeededFuture(SearchAnswer.NONE);
-        Future<Quotes> none = Future.succeededFuture(Quotes.NONE);
-        Future<Quotes> passages =
-                wantsQuotes ? bus.ask(QuotesApi.FIND, request, scope).otherwise(Quotes.NONE) : none;
-        Future<Quotes> shown = outcome.compose(answer -> QuotesApi.areWanted(answer) ? passages : none);
+        var question = new AnswersApi.Interpret(request, GenerationHeader.read(ctx), waits);
+        Future<QuestionReply> reply = QuestionReply.ask(bus, question, wantsAnswer, wantsQuotes, scope);
         send(
                 ctx,
-                found.compose(
-                        results -> shown.map(quotes -> SearchJson.results(results, days, outcome.result(), quotes))));
+                found.compose(results ->
+                        reply.map(above -> SearchJson.results(results, days, above.answer(), above.quotes()))));
     }
 
     private void findQuotes(RoutingContext ctx) {

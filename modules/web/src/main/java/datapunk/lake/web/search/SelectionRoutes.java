@@ -19,11 +19,14 @@ import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 
 /** The routes that select many items, and then hide, delete or restore them. */
 public record SelectionRoutes(Bus bus) {
     private static final String ALL = "/api/selections";
     private static final String ONE = ALL + "/:id";
+    private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
+    private static final long PAUSE_MILLIS = 500;
 
     /** Adds the routes. */
     public void add(Router router) {
@@ -48,7 +51,7 @@ public record SelectionRoutes(Bus bus) {
         send(
                 ctx,
                 201,
-                bus.ask(MatchApi.FIND, request)
+                findItems(ctx, request, System.nanoTime() + INDEX_WAIT.toNanos())
                         .compose(found -> bus.ask(
                                 SelectionApi.CREATE,
                                 new SelectionApi.Create(
@@ -58,6 +61,16 @@ public record SelectionRoutes(Bus bus) {
                                         found.preview(),
                                         request.person().isPresent(),
                                         found.aliases()))));
+    }
+
+    /** An incomplete selection allows no action, so it is worth waiting for the index and for pending texts. */
+    private Future<MatchApi.FoundItems> findItems(RoutingContext ctx, MatchApi.FindItems request, long deadline) {
+        return bus.ask(MatchApi.FIND, request)
+                .compose(found -> found.preview().indexing()
+                                && System.nanoTime() - deadline < 0
+                                && !ctx.response().closed()
+                        ? ctx.vertx().timer(PAUSE_MILLIS).compose(_ -> findItems(ctx, request, deadline))
+                        : Future.succeededFuture(found));
     }
 
     /** The generation lets a client that has seen the end of an action read its effects from any process. */

@@ -48,7 +48,7 @@ final class SelectionText {
         String id = selection.getString("id");
         if (selection.getString("action") != null) {
             lines.add(describeProgress(selection));
-        } else if (selection.getInteger("total") > 0) {
+        } else if (selection.getInteger("total") > 0 && !selection.getBoolean("indexing")) {
             lines.add("Nothing has changed yet. Continue with one of:");
             Stream.of("select hide ", "select delete ", "export --selection ")
                     .forEach(command -> lines.add("  " + CommandName.with(command + id)));
@@ -127,7 +127,9 @@ final class SelectionText {
         }
         addCounts(lines, "Not selected:", selection.getJsonObject("stays"), STAYS);
         if (selection.getBoolean("indexing")) {
-            lines.add("The search index was still catching up, so the latest records may be missing.");
+            lines.add(
+                    "Indexing was not finished, so items may be missing. Select them again before you hide, delete or export"
+                            + " them. See: " + CommandName.with("search --status"));
         }
         return lines;
     }

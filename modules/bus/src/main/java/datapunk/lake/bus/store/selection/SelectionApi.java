@@ -30,6 +30,12 @@ public final class SelectionApi {
     public static final Fault UNKNOWN = Fault.missing(
             "selection-unknown", "Selection not found. An unused one expires, so select the items again.");
 
+    /** The response to an action on, or an export of, a selection whose preview has {@code indexing}. */
+    public static final Fault INCOMPLETE = Fault.user(
+            "selection-incomplete",
+            "This selection may lack some items, because data was still being indexed or documents were still being read."
+                    + " Nothing was changed. Select the items again when indexing has finished, or select other kinds.");
+
     private static final Duration SHORT = Duration.ofSeconds(30);
     private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -42,7 +48,7 @@ public final class SelectionApi {
     /** Lists the selections that have had an action, the latest first. */
     public static final Call<ListSelections, Selections> LIST = new Call<>("store.selection.list", SHORT);
 
-    /** Commits an action, which then runs in the background until it is done, also after a restart. */
+    /** Commits an action, which then runs in the background until it is done, also after a restart; fault {@link #INCOMPLETE}. */
     public static final Call<Start, Selection> START = new Call<>("store.selection.start", LONG);
 
     /** Ends a running action. What it has done so far stays. */
@@ -51,7 +57,7 @@ public final class SelectionApi {
     /** Lists the imported files that contain the items, also after their deletion. */
     public static final Call<Target, SourceFiles> LIST_FILES = new Call<>("store.selection.files", LONG);
 
-    /** Lists the stored items that the entries consist of, for an export. */
+    /** Lists the stored items that the entries consist of, for an export; fault {@link #INCOMPLETE}. */
     public static final Call<Target, Contents> LIST_CONTENTS = new Call<>("store.selection.contents", LONG);
 
     private SelectionApi() {}
@@ -83,7 +89,7 @@ public final class SelectionApi {
      * @param kinds the number of items of each kind
      * @param includes how many of them deserve a second look, by the name of the reason
      * @param stays how many related records are not selected, by the name of the reason
-     * @param indexing whether the search index lacked recent changes
+     * @param indexing whether the search index lacked changes or texts that could have altered the selection
      */
     public record Preview(
             Map<String, Integer> kinds, Map<String, Integer> includes, Map<String, Integer> stays, boolean indexing) {}
