@@ -30,7 +30,7 @@
   let chosen = $state.raw<HistoryQuery | undefined>()
   const followUp = $derived(chosen ?? (outcome.unanswered?.reason === 'late' ? outcome.unanswered.interpretation : undefined))
   const loaded = loadAnswer(() => followUp)
-  const { answer, unanswered } = $derived<AnswerOutcome>(followUp ? (loaded.value ?? {}) : outcome)
+  const { answer, unanswered, scans_pending: hasPendingScans } = $derived<AnswerOutcome>(followUp ? (loaded.value ?? {}) : outcome)
   const query = $derived((answer ?? unanswered)?.interpretation ?? followUp)
   const candidates = $derived(unanswered?.candidates ?? outcome.unanswered?.candidates ?? [])
   $effect(() => void (answer && onanswer?.()))
@@ -45,6 +45,7 @@
   {/if}
   {#if correctedQuestion}<p class="dim small" data-testid="corrected-question">{w.answers.readAs} <bdi>{correctedQuestion}</bdi></p>{/if}
   {#if query}<p class="dim small">{w.answers.understood} {describeQuery(markVenue(query))}</p>{/if}
+  {#if hasPendingScans}<p class="dim">{w.answers.scansPending}</p>{/if}
   {#if unanswered?.reason === 'no-data' && query?.subject === 'birthdays'}
     <p>{#if query.person_id === 'me'}<a class="link" href={href('people', 'me')}>{w.answers.setBirthday}</a>{:else}{w.answers.birthdaysFromCards}{/if}</p>
   {/if}

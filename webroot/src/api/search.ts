@@ -31,6 +31,7 @@ export interface SearchRequest {
   after?: string
   days?: boolean
   answer?: boolean
+  wait?: boolean | undefined
 }
 
 /** Longer query strings are sent as a body, because servers and proxies limit the length of a URL. */

@@ -21,6 +21,7 @@
 {#key id}
   <div class="page" data-idle={!!devices.all}>
     {#if id}<p><a class="link" href="#/devices">{w.pages.devices}</a></p>{/if}
+    {#if devices.error}<p class="wrong" role="alert">{devices.error}</p>{/if}
     {#if !devices.all}
       <h1 class="large"><b>{w.pages.devices}</b></h1>
       <div class="columns"><div class="skeleton"></div></div>

@@ -77,6 +77,7 @@
     <h1>{w.pages.payments}</h1>
     <p class="dim num" role="status" data-testid="payment-count">{list?.payments.length ? s.count(addUp('count'), addUp('pending')) : ''}</p>
   </header>
+  {#if list?.notice}<p class="dim" role="status" lang="en">{list.notice}</p>{/if}
   {#if accounts?.length === 0}
     <p class="lead dim">{s.none}</p>
     <p class="how">{s.howTo}</p>

@@ -3,6 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
   import Search from '@lucide/svelte/icons/search'
   import { untrack } from 'svelte'
+  import AnswerProblem from '../answers/AnswerProblem.svelte'
   import NotUnderstood from '../answers/NotUnderstood.svelte'
   import SearchAnswer from '../answers/SearchAnswer.svelte'
   import { immichStatus } from '../api/immich'
@@ -31,6 +32,7 @@
   import Help from '../search/Help.svelte'
   import ImmichRow from '../search/ImmichRow.svelte'
   import ModelSuggestion from '../search/ModelSuggestion.svelte'
+  import LateNotice from '../search/LateNotice.svelte'
   import Notices from '../search/Notices.svelte'
   import PhotoNote from '../search/PhotoNote.svelte'
   import RecordDialog from '../search/RecordDialog.svelte'
@@ -184,7 +186,7 @@
   {#if response?.text}<PhotoNote rows={photos} {content} {isWeak} asksImmich={searchesPictures} />{/if}
 {/snippet}
 
-<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !isQuoting && !!outcome?.people && !!(status.latest ?? status.error)}>
+<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !isQuoting && !!outcome?.people && !outcome.isAnswerComing && !!(status.latest ?? status.error)}>
   <label class="field phone">
     <Search size={18} strokeWidth={1.75} aria-hidden="true" />
     <!-- svelte-ignore a11y_autofocus -->
@@ -195,6 +197,11 @@
     {#key key}<SearchAnswer outcome={response} correctedQuestion={response.corrected_question} onanswer={() => (answeredKey = key)} />{/key}
   {:else}
     <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
+  {/if}
+  {#if stale}
+    {#key key}<LateNotice />{/key}
+  {:else if outcome}
+    <AnswerProblem {outcome} onretry={() => retries++} />
   {/if}
   <Quotes {request} response={stale || hasAnswer ? undefined : response} bind:isLoading={isQuoting} bind:hasQuotes />
   {#if !hasQuotes || response?.not_understood?.suggestion}<NotUnderstood {text} response={stale || isQuoting ? undefined : response} />{/if}

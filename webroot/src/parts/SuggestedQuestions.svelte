@@ -1,10 +1,11 @@
 <script lang="ts">
   import { fetchSuggestions } from '../api/answers'
+  import { errorText } from '../api/http'
   import { formatRoute } from '../logic/url'
   import { w } from '../words'
 
-  /** Questions that the user's data can answer. Search works without them, so a failure shows nothing. */
-  const loading = fetchSuggestions().catch(() => [])
+  /** Questions that the user's data can answer. */
+  const loading = fetchSuggestions()
 </script>
 
 {#await loading then questions}
@@ -14,6 +15,8 @@
       <ul>{#each questions as find, i (i)}<li><a class="link" href={formatRoute({ page: 'search', find })}>{find}</a></li>{/each}</ul>
     </section>
   {/if}
+{:catch e}
+  <p class="dim" role="status">{w.answers.suggestionsFailed} <span lang="en">{errorText(e)}</span></p>
 {/await}
 
 <style>

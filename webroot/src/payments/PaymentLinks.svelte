@@ -13,7 +13,7 @@
   let { id, isCredit, zone }: { id: string; isCredit: boolean; zone: string } = $props()
 
   const s = w.payments.links
-  const loaded = new Loaded({ key: () => id, load: (signal) => readPaymentLinks(id, zone, signal) })
+  const loaded = new Loaded({ key: () => id, load: (signal) => readPaymentLinks(id, zone, signal), isPending: ({ indexing }) => !!indexing })
   const links = $derived(loaded.value)
   /** The lists of the open form. They stay as they are while the lake changes. */
   let fields = $state<{ name: string; choices: LinkChoice[]; chosen: number }[] | undefined>()
@@ -75,6 +75,7 @@
         <tr><th>{s.receipt}</th><td><a class="link" href={links.receipt.kind === 'message' ? href('mail', links.receipt.id) : linkToRecord(links.receipt.id)}><bdi>{nameReceipt(links.receipt)}</bdi></a></td></tr>
       {/if}
     </tbody></table>
+    {#if links.indexing}<p class="dim small" role="status">{s.indexing}</p>{/if}
     <p><button class="link" bind:this={opener} onclick={edit}>{s.correct}</button> {#if links.corrected.length}<span class="dim small">{s.corrected}</span>{/if}</p>
   {/if}
 </div>

@@ -17,13 +17,15 @@
   const loaded = loadAnswer(() => (lake.summary?.features['media'] || lake.summary?.features['event'] ? { ...query, limit: MOST } : undefined))
   const answer = $derived(loaded.value?.answer)
   const people = $derived(answer?.rows?.filter((row): row is GroupRow => !('start' in row)) ?? [])
+  const isIndexing = $derived(loaded.value?.unanswered?.reason === 'indexing')
   const others = $derived((answer?.total_rows ?? 0) - people.length)
 </script>
 
-{#if people.length || loaded.error}
+{#if people.length || loaded.error || isIndexing}
   <section data-testid="period-people">
     <h2>{w.periods.people}</h2>
     <LoadState of={loaded} />
+    {#if isIndexing}<p class="dim" role="status">{w.browse.indexing}</p>{/if}
     <ul>
       {#each people as person, i (i)}
         <li><a class="chip" href={linkGroup(query, person)}><bdi>{person.name}</bdi>{#if last > days.from} <span class="dim num">{w.days(person.value)}</span>{/if}</a></li>

@@ -11,7 +11,7 @@
   import { viewer } from './viewer.svelte'
 
   /** When and where the photo in the viewer was taken, and who is in it. */
-  let { photo: shown, people }: { photo: Photo; people: string[] } = $props()
+  let { photo: shown, people, isIncomplete }: { photo: Photo; people: string[]; isIncomplete: boolean } = $props()
 
   $effect(() => void (shown.place && places.load()))
 
@@ -32,6 +32,7 @@
   {#if people.length}
     <p class="people" data-testid="photo-people">{#each new Set(people) as name, i (name)}{i ? ', ' : ''}<a href={href('people', personId('photos', name))} onpointerenter={point(name)} onpointerleave={point('')} onfocus={point(name)} onblur={point('')}><bdi>{name}</bdi></a>{/each}</p>
   {/if}
+  {#if isIncomplete}<p class="small">{w.photos.incomplete}</p>{/if}
 </div>
 {#if viewer.faces.length}
   <button class="button icon" aria-label={w.photos.showFaces} title={w.photos.showFaces} aria-pressed={viewer.showsFaces} onclick={() => (viewer.showsFaces = !viewer.showsFaces)} data-testid="show-faces"><ScanFace size={20} strokeWidth={1.75} /></button>

@@ -187,7 +187,7 @@
   {#if list && viewer.index < list.total - 1}
     <button class="controls turn next button plain icon tool" aria-label={w.photos.next} title={w.photos.next} onclick={() => slides?.next()}><ChevronRight size={24} strokeWidth={1.75} /></button>
   {/if}
-  {#if photo}<div class="controls caption"><Caption {photo} people={viewed.tags?.people ?? []} /></div>{/if}
+  {#if photo}<div class="controls caption"><Caption {photo} people={viewed.tags?.people ?? []} isIncomplete={viewed.isIncomplete} /></div>{/if}
   {#if photo && hasInfo}<Info {photo} {similarHref} details={viewed.details} onfile={() => (isFiling = true)} oncorrect={() => (isCorrecting = true)} onclose={() => (hasInfo = false)} />{/if}
   {#if photo && isFiling}<AlbumDialog photos={[photo]} onclose={() => (isFiling = false)} />{/if}
   {#if photo && isCorrecting}

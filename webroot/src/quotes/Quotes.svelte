@@ -2,11 +2,12 @@
   import type { Quote } from '../api/quotes'
 
   /** On the way back from a record, the passages are there at once, so that the page does not jump. */
-  let latest: { key: string; question: string; quotes: Quote[] } | undefined
+  let latest: { key: string; question: string; quotes: Quote[]; error?: string } | undefined
 </script>
 
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { errorText } from '../api/http'
   import { findQuotes } from '../api/quotes'
   import type { SearchRequest, SearchResponse } from '../api/search'
   import { messageRoute } from '../logic/chats'
@@ -31,9 +32,10 @@
   let { request, response, isLoading = $bindable(), hasQuotes = $bindable() }: Props = $props()
 
   const titleId = $props.id()
-  const isOpen = $derived(!!response && !response.answer && !['ambiguous', 'indexing', 'late'].includes(response.unanswered?.reason ?? ''))
+  const isOpen = $derived(!!response && !response.answer && !['ambiguous', 'indexing', 'late'].includes(response.unanswered?.reason ?? '') && response.answer_problem?.code !== 'late')
   const isWanted = $derived(isOpen && !!request?.parse && /\S\s+\S|\?/.test(request.q))
-  const key = $derived(isWanted ? JSON.stringify([request, lake.dataVersion, response?.indexing]) : '')
+  let retries = $state(0)
+  const key = $derived(isWanted ? JSON.stringify([request, lake.dataVersion, response?.indexing, retries]) : '')
   let found = $state.raw(untrack(() => (latest?.key === key ? latest : undefined)))
   /** While the data changes, the passages stay until the new ones arrive. */
   const quotes = $derived(isWanted && found?.question === request?.q ? (found?.quotes ?? []) : [])
@@ -42,10 +44,9 @@
     const [asked, question] = [key, untrack(() => request)]
     if (!asked || !question || untrack(() => found?.key) === asked) return
     const stop = new AbortController()
-    // After a failure, the results below still lead to the same records.
     findQuotes(question, stop.signal).then(
       (passages) => (found = latest = { key: asked, question: question.q, quotes: passages }),
-      () => stop.signal.aborted || (found = { key: asked, question: question.q, quotes: [] }),
+      (e: unknown) => stop.signal.aborted || (found = { key: asked, question: question.q, quotes: [], error: errorText(e) }),
     )
     return () => stop.abort()
   })
@@ -79,11 +80,14 @@
         </figure>
       {/each}
     </section>
+  {:else if found?.error && found.key === key}
+    <p class="failure dim" data-testid="quotes-problem">{w.quotes.failed} <span lang="en">{found.error}</span> <button class="link" onclick={() => retries++}>{w.tryAgain}</button></p>
   {/if}
 </div>
 
 <style>
-  section {
+  section,
+  .failure {
     max-width: 760px;
     margin-bottom: var(--s24);
     overflow-wrap: anywhere;

@@ -19,14 +19,15 @@
 
 <div class="dim" role="status" data-testid="notices">
   {#if outcome?.error}<p class="error">{outcome.error} {#if !outcome.invalid}<button class="link" onclick={onretry}>{w.tryAgain}</button>{/if}</p>{/if}
+  {#if outcome?.peopleError && !outcome.error}<p class="error">{s.peopleFailed} {outcome.peopleError} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>{/if}
   {#if outcome && corrections.length}
     <p>{s.corrected} <a class="link" href={formatRoute(withText(router.route, corrected(outcome.text, corrections)))}>{corrections.map((c) => c.suggestion).join(', ')}</a></p>
   {/if}
   {#each new Set(response?.unknown_operators) as word (word)}<p>{s.unknownOperator(word)}</p>{/each}
   {#if response?.notice && meaning && meaning.state !== 'on'}
     <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings/search">{s.toSettings}</a></p>
-  {:else if response?.notice && status}
-    <p>{s.modelNotReady} {s.wordsOnly} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>
+  {:else if response?.notice}
+    <p>{s.modelNotReady} {response.mode === 'words' ? s.wordsOnly : s.meaningPartial} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>
   {/if}
   {#if meaning?.reason && (response?.notice || meaning.state === 'on')}<p lang="en">{meaning.reason}</p>{/if}
   {#if response?.photo_notice && router.route.search?.like && !response.text}<p>{w.photos.content.notCompared}</p>{/if}

@@ -3,6 +3,7 @@
   import { errorText } from '../api/http'
   import { createSelection, type DeletionChoices, listSelectionFiles, type Selection, type SelectionAction, type SelectionFile, type SelectionRequest, stopAction } from '../api/selections'
   import { lake } from '../state/lake.svelte'
+  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import { describeProgress, runAction } from './actions'
   import SelectionDeletion from './SelectionDeletion.svelte'
@@ -34,6 +35,7 @@
   let isCurrent = $state(!!existing)
   let remaining = $state.raw<SelectionFile[]>()
   let error = $state('')
+  let retries = $state(0)
   let isDone = false
 
   const title = $derived.by(() => {
@@ -47,6 +49,7 @@
   $effect(() => dialog?.showModal())
   $effect(() => {
     if (!('request' in source)) return
+    void retries
     let isLatest = true
     isCurrent = false
     error = ''
@@ -69,7 +72,7 @@
     const ended = await runAction(id, action, choices, (latest) => (selection = latest))
     isDone ||= ended?.status === 'done'
     if (ended?.status === 'done' && action === 'delete') {
-      remaining = await listSelectionFiles(id).catch(() => [])
+      remaining = await listSelectionFiles(id).catch((e: unknown) => (toasts.error(`${s.filesUnknown} ${errorText(e)}`), []))
       selection = ended
       if (remaining.length) return show('deleted')
     }
@@ -87,9 +90,11 @@
   <h2 id={titleId} bind:this={heading} tabindex="-1" autofocus dir="auto">{title}</h2>
   <div class="body" aria-busy={!isCurrent && !error}>
     {#if step === 'preview' || !selection}
-      {const id = $derived(isCurrent && selection?.total ? selection.id : '')}
+      {const id = $derived(isCurrent && selection?.total && !selection.indexing ? selection.id : '')}
       {#if selection}<SelectionPreview {selection} bind:exceptKinds bind:partial bind:shared />{/if}
-      {#if error}<p class="wrong" role="alert">{error}</p>{/if}
+      {#if error || (isCurrent && selection?.indexing)}
+        <p class="wrong" role="alert">{error || s.indexing} <button class="link" onclick={() => retries++}>{w.tryAgain}</button></p>
+      {/if}
       <div class="actions four">
         <button class="button" onclick={() => dialog?.close()}>{w.cancel}</button>
         <button class="button" disabled={!id} onclick={() => show('export')} data-testid="export-selection">{s.export}</button>

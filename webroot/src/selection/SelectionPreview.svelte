@@ -54,7 +54,6 @@
 {#if partial || stays.partial}
   <label><input type="checkbox" bind:checked={partial} data-testid="with-partial" />{s.withPartial}</label>
 {/if}
-{#if selection.indexing}<p class="wrong">{s.indexing}</p>{/if}
 
 <style>
   li label {

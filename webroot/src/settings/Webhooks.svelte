@@ -22,11 +22,11 @@
   let geofences = $state.raw<Geofence[] | undefined>()
   let chosen = $state<string[]>([])
   let problem = $state('')
+  let loadError = $state('')
   let busy = $state(false)
 
   $effect(() => {
-    // The title of the page says when the lake is away.
-    const load = () => webhooks().then((found) => (all = found), () => {})
+    const load = () => webhooks().then((found) => ([all, loadError] = [found, '']), (e: unknown) => (loadError = errorText(e)))
     void load()
     const timer = setInterval(() => all?.length !== 0 && !document.hidden && load(), REFRESH)
     return () => clearInterval(timer)
@@ -99,7 +99,7 @@
       <p><button class="button" disabled={busy || !types.length}>{s.save}</button></p>
     </form>
   </details>
-  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+  {#if problem || loadError}<p class="wrong" role="alert">{problem || loadError}</p>{/if}
   {#if leaving}<ConfirmDialog bind:open={confirming} title={s.removeTitle} confirm={s.remove} onconfirm={() => leaving && remove(leaving)}>{s.removeText(leaving.url)}</ConfirmDialog>{/if}
 </Section>
 

@@ -1,4 +1,5 @@
 import * as api from '../api/devices'
+import { errorText } from '../api/http'
 import { located, moved } from '../logic/live'
 import { nameLiveSources } from '../logic/sources'
 
@@ -17,6 +18,8 @@ class Devices {
   readonly here = $derived(this.carried?.position)
   /** The sources that tell where somebody else is. */
   readonly others = $derived(this.all?.filter((d) => !d.own).map((d) => d.feed) ?? [])
+  /** Why the list could not be polled; empty once it has arrived. */
+  error = $state('')
   /** Positions that came while the list was on its way, by device. */
   #meanwhile = new Map<string, api.PositionFrame>()
   #queue: Promise<unknown> = Promise.resolve()
@@ -46,6 +49,7 @@ class Devices {
       const found = await api.list()
       nameLiveSources(found.devices)
       this.all = found.devices
+      this.error = ''
       this.address = found.address
       this.now = Date.now()
       for (const frame of this.#meanwhile.values()) this.receive(frame)
@@ -63,7 +67,7 @@ class Devices {
   /** Keeps the list fresh until the result is called: no frame tells of silence or of a rejected message. */
   poll(): () => void {
     let loading: Promise<unknown> | undefined
-    const load = () => document.hidden || (loading ??= this.load().catch(() => {}).then(() => (loading = undefined)))
+    const load = () => document.hidden || (loading ??= this.load().catch((e: unknown) => (this.error = errorText(e))).then(() => (loading = undefined)))
     const timer = setInterval(load, POLL_INTERVAL)
     void load()
     return () => clearInterval(timer)

@@ -21,6 +21,10 @@ export interface Outcome {
   others?: Hit[]
   /** The people whose name or card has the text. Undefined while they are loading. */
   people?: ListedPerson[] | undefined
+  /** Why the people could not be listed. */
+  peopleError?: string | undefined
+  /** Whether the answer was late, and is being requested again. */
+  isAnswerComing?: boolean
   /** The days and years with results, regardless of the selected period. */
   when?: SearchResponse['counts']
   error?: string
@@ -41,10 +45,16 @@ async function otherKinds(request: SearchRequest, { counts, results }: SearchRes
   return found
 }
 
-/** A failure is ignored, because the results list the contacts too. */
-async function findPeople(request: SearchRequest, signal: AbortSignal): Promise<ListedPerson[]> {
-  return mayBeName(request) ? listPeople(request.q.trim(), 'frequent', PAGE_SIZE, 0, signal).then((page) => page.people, () => []) : []
+/** The results are shown even if this fails. */
+async function findPeople(request: SearchRequest, signal: AbortSignal): Promise<Pick<Outcome, 'people' | 'peopleError'>> {
+  try {
+    return { people: mayBeName(request) ? (await listPeople(request.q.trim(), 'frequent', PAGE_SIZE, 0, signal)).people : [] }
+  } catch (e) {
+    return { people: [], peopleError: errorText(e) }
+  }
 }
+
+const isIndexing = (response: SearchResponse | undefined): boolean => !!response?.indexing || [response?.unanswered?.reason, response?.answer_problem?.code].includes('indexing')
 
 /** The server's results for the search page. They stay until the next ones arrive, and while the user looks at one of them. */
 class Search {
@@ -78,14 +88,18 @@ class Search {
     const { signal } = this.#stop
     const load = async (asked: SearchRequest) => {
       const named = findPeople(asked, signal)
-      const outcome = await this.#load(key, asked, byKind, signal)
+      // Once there are results to look at, the search can wait for its answer.
+      const wait = (this.outcome?.key === key && !!this.outcome.response) || undefined
+      const outcome = await this.#load(key, { ...asked, wait }, byKind, signal)
       if (signal.aborted) return
-      this.#show({ ...outcome, people: this.outcome?.key === key ? this.outcome.people : undefined })
+      const isAnswerComing = !wait && outcome.response?.answer_problem?.code === 'late'
+      this.#show({ ...outcome, isAnswerComing, people: this.outcome?.key === key ? this.outcome.people : undefined })
+      if (isAnswerComing) void load(asked)
       // Counting the records of everybody can take longer than the search, which does not wait for it.
       const people = await named
       if (signal.aborted) return
-      this.outcome &&= { ...this.outcome, people }
-      if (outcome.response?.indexing || outcome.response?.unanswered?.reason === 'indexing') this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
+      this.outcome &&= { ...this.outcome, ...people }
+      if (!isAnswerComing && isIndexing(outcome.response)) this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
     }
     if (request) this.#timer = setTimeout(load, isTyping ? DEBOUNCE : 0, request)
     else this.#show({ key, text: '', people: [] })
@@ -102,7 +116,7 @@ class Search {
     this.loadingMore = true
     try {
       const { results, next } = await search({ ...this.#request, limit: PAGE_SIZE, after: before.response.next, answer: false }, signal)
-      if (!signal.aborted) this.outcome = { ...before, people: this.outcome?.people, response: { ...before.response, results: [...before.response.results, ...results], next } }
+      if (!signal.aborted) this.outcome = { ...before, ...this.outcome, response: { ...before.response, ...this.outcome?.response, results: [...before.response.results, ...results], next } }
     } catch (e) {
       lake.report(e)
     }

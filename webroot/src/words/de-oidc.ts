@@ -1,6 +1,7 @@
 import type { oidc as en } from './en-oidc'
 
 export const oidc: typeof en = {
+  unknown: 'Weitere Anmeldearten konnten nicht geladen werden.',
   signIn: (provider) => `Mit ${provider} anmelden`,
   link: (provider) => `${provider} verknüpfen`,
   connecting: 'Verbinden …',

@@ -44,6 +44,7 @@ export const payments: typeof english = {
     receipt: 'Beleg',
     none: { place: 'Kein Ort', receipt: 'Kein Beleg' },
     correct: 'Korrigieren',
+    indexing: 'Einige E-Mail-Anhänge werden noch gelesen, daher kann sich der Beleg ändern.',
     corrected: 'Du hast diese Zahlung korrigiert.',
     saved: 'Zahlung korrigiert',
     listed: {

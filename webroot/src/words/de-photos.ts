@@ -84,6 +84,7 @@ export const photos: typeof en = {
   retimed: (time) => `Zeit eines Fotos auf *${time}* gesetzt`,
   moved: 'Standort eines Fotos geändert',
   inDeletedPeriod: 'Dieses Foto stammt aus einem gelöschten Zeitraum und kann daher keinen Standort erhalten.',
+  incomplete: 'Einige Details dieses Fotos konnten nicht geladen werden.',
   showFaces: 'Zeigen, wer wo ist',
   playMotion: 'Live-Foto abspielen',
   converting: (percent) => `Das Video wird für deinen Browser umgewandelt … ${percent}`,

@@ -92,6 +92,9 @@ export const search: typeof en = {
     unavailable: 'Die Suche nach Bedeutung ist auf diesem Server nicht verfügbar.',
   },
   modelNotReady: 'Das Suchmodell war nicht bereit.',
+  late: 'Die Antwort verspätet sich, weil der Server ausgelastet oder langsam ist. Die Suche läuft weiter …',
+  meaningPartial: 'Es können ähnliche Ergebnisse fehlen.',
+  peopleFailed: 'Die Personen konnten nicht durchsucht werden.',
   wordsOnly: 'Es wird nur nach Wörtern gesucht.',
   toSettings: 'Einstellungen öffnen',
 

@@ -1,4 +1,5 @@
 export const oidc = {
+  unknown: 'Other ways to sign in could not be loaded.',
   signIn: (provider: string) => `Sign in with ${provider}`,
   link: (provider: string) => `Link ${provider}`,
   connecting: 'Connecting…',

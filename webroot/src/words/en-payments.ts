@@ -44,6 +44,7 @@ export const payments = {
     receipt: 'Receipt',
     none: { place: 'No place', receipt: 'No receipt' },
     correct: 'Correct',
+    indexing: 'Some attachments of emails are still being read, so the receipt may change.',
     corrected: 'You have corrected this payment.',
     saved: 'Payment corrected',
     listed: {

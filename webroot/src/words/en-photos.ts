@@ -83,6 +83,7 @@ export const photos = {
   retimed: (time: string) => `Photo’s time set to *${time}*`,
   moved: 'Photo’s location changed',
   inDeletedPeriod: 'This photo is from a deleted period, so it cannot be given a location.',
+  incomplete: 'Some details of this photo could not be loaded.',
   showFaces: 'Show who is where',
   playMotion: 'Play live photo',
   converting: (percent: string) => `Converting the video for your browser… ${percent}`,

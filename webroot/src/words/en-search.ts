@@ -93,6 +93,9 @@ export const search = {
     unavailable: 'Search by meaning is unavailable on this server.',
   },
   modelNotReady: 'The search model was not ready.',
+  late: 'The response is late, because the lake is busy or slow. Still waiting…',
+  meaningPartial: 'Some similar results may be missing.',
+  peopleFailed: 'People could not be searched.',
   wordsOnly: 'Showing word matches only.',
   toSettings: 'Open settings',
 

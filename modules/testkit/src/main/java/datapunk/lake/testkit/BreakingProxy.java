@@ -6,13 +6,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** A TCP proxy on loopback that breaks connections on demand. It records the heads of HTTP requests. */
+/** A TCP proxy on loopback that breaks or delays connections on demand. It records the heads of HTTP requests. */
 public final class BreakingProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 * 1024;
 
@@ -22,6 +25,7 @@ public final class BreakingProxy implements AutoCloseable {
     private final AtomicInteger breaks = new AtomicInteger();
     private volatile long responseLimit = Long.MAX_VALUE;
     private volatile long requestLimit = Long.MAX_VALUE;
+    private volatile Duration delay = Duration.ZERO;
     private volatile Runnable beforeBreak = () -> {};
 
     /** Forwards to this port of 127.0.0.1. */
@@ -31,7 +35,17 @@ public final class BreakingProxy implements AutoCloseable {
 
     /** Its address. */
     public String url() {
-        return "http://127.0.0.1:" + listener.getLocalPort();
+        return "http://127.0.0.1:" + port();
+    }
+
+    /** Its port on 127.0.0.1. */
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Holds each response back until this long after the latest request of its connection. */
+    public void delayResponses(Duration time) {
+        delay = time;
     }
 
     /**
@@ -71,15 +85,16 @@ public final class BreakingProxy implements AutoCloseable {
                 Socket client = listener.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 sockets.addAll(List.of(client, server));
-                Thread.startVirtualThread(() -> forward(client, server, true));
-                Thread.startVirtualThread(() -> forward(server, client, false));
+                var due = new AtomicLong(System.nanoTime());
+                Thread.startVirtualThread(() -> forward(client, server, true, due));
+                Thread.startVirtualThread(() -> forward(server, client, false, due));
             }
         } catch (IOException e) {
             return; // closed
         }
     }
 
-    private void forward(Socket from, Socket to, boolean isRequest) {
+    private void forward(Socket from, Socket to, boolean isRequest, AtomicLong due) {
         try (from;
                 to) {
             to.setTcpNoDelay(true);
@@ -97,9 +112,14 @@ public final class BreakingProxy implements AutoCloseable {
                 if (isRequest && text.matches("(?s)(GET|HEAD|PUT|POST|DELETE) /.*")) {
                     requests.add(text.split("\r\n\r\n", 2)[0]);
                 }
+                if (isRequest) {
+                    due.set(System.nanoTime() + delay.toNanos());
+                } else {
+                    TimeUnit.NANOSECONDS.sleep(due.get() - System.nanoTime());
+                }
                 to.getOutputStream().write(buffer, 0, count);
             }
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             return; // the other direction has ended
         }
     }

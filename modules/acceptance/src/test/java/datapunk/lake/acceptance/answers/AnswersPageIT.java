@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,28 @@ class AnswersPageIT extends BrowserTestCase {
         });
         field.fill("how many countries");
         assertThat(sentence).hasText("You visited 2 countries.");
+    }
+
+    @Test
+    void searchWaitsForAQuestionThatWasNotReadInTimeAndShowsFailures() {
+        BrowserSession session = open(Screen.PHONE).expecting("500").go("#/search");
+        Locator field = session.page.locator("input[type=search]:visible");
+        session.page.route("**/api/search?*", route -> {
+            var body = new JsonObject(route.fetch().text());
+            String url = route.request().url();
+            if (url.contains("spend") || !url.contains("wait=true")) {
+                String code = url.contains("spend") ? "result-too-large" : "late";
+                body.put("answer_problem", JsonObject.of("code", code, "detail", "Raise LAKE_HEAP."));
+                Stream.of("answer", "unanswered").forEach(body::remove);
+            }
+            route.fulfill(new Route.FulfillOptions().setBody(body.encode()));
+        });
+        session.page.route("**/api/search/quotes", route -> route.fulfill(new Route.FulfillOptions().setStatus(500)));
+        field.fill("how many countries");
+        assertThat(session.byTestId("answer-sentence")).hasText("You visited 2 countries.");
+        field.fill("how much did I spend");
+        assertThat(session.byTestId("answer-problem")).containsText("Raise LAKE_HEAP.");
+        assertThat(session.byTestId("quotes-problem")).isVisible();
     }
 
     @Test
