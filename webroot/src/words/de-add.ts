@@ -376,6 +376,7 @@ export const add: typeof import('./en-add').add = {
     'deleted-by-you': ['Von dir gelöscht', 'Du hast diesen Zeitraum endgültig gelöscht'],
     'value-too-long': ['Zu lang', 'Ein Wert oder eine Zeile überschreitet die Größengrenze'],
     'element-too-large': ['Zu groß', 'Der Datensatz überschreitet die Größengrenze'],
+    'item-too-large': ['Zu groß', 'Das Element oder einer seiner Anhänge überschreitet eine Grenze'],
     'value-too-deep': ['Zu tief verschachtelt', 'Ein Wert überschreitet die Verschachtelungsgrenze'],
     'cut-off': ['Abgeschnitten', 'Die Datei endet mitten in diesem Datensatz'],
     'message-damaged': ['Beschädigte Nachricht', 'Die anderen Nachrichten wurden gelesen'],

@@ -182,6 +182,7 @@ const SENTENCES: Record<string, string> = {
   'Their notes have the summary that Notes keeps of them': 'An ihrer Stelle steht die Zusammenfassung aus der App Notizen',
   'Some notes have no date, because Notes Details.csv has no row or several rows for their title': 'Einige Notizen haben kein Datum, weil Notes Details.csv für ihren Titel keine oder mehrere Zeilen hat',
   'Some notes were too long, and only their beginning was kept': 'Einige Notizen waren zu lang; nur ihr Anfang wurde übernommen',
+  'Some notes have markup that is not closed, and were read as far as possible': 'In einigen Notizen ist das Markup nicht geschlossen; sie wurden so weit wie möglich gelesen',
   'Some notes have no valid creation time': 'Einige Notizen haben keine gültige Erstellungszeit',
   'They have the time of their last edit, or none': 'Sie erhalten die Zeit ihrer letzten Änderung oder keine',
   'Some text is encrypted and was left out': 'Verschlüsselter Text wurde ausgelassen',
@@ -198,7 +199,6 @@ const SENTENCES: Record<string, string> = {
   'Only search finds them': 'Nur die Suche findet sie',
   'Some attached Wallet passes are damaged, and gave no booking': 'Einige Wallet-Pässe in Anhängen sind beschädigt und ergaben keine Buchung',
   'This Wallet pass is damaged or has no pass.json': 'Dieser Wallet-Pass ist beschädigt oder enthält keine pass.json',
-  'This Wallet pass exceeds the limit of 16 MiB': 'Dieser Wallet-Pass überschreitet die Grenze von 16 MiB',
   'Several currencies have the symbol *; assumed *': 'Mehrere Währungen haben das Zeichen $1; $2 wurde angenommen',
   'The file names no account, so all files of its layout count as one': 'Die Datei nennt kein Konto, daher gelten alle Dateien mit ihrem Aufbau als ein Konto',
   'The table names several accounts, which were read as yours': 'Die Tabelle nennt mehrere Konten, die als deine gelesen wurden',
@@ -242,6 +242,19 @@ const SENTENCES: Record<string, string> = {
   'To add them, undo the import and repeat it': 'Mache dazu den Import rückgängig und wiederhole ihn',
   'Files that you hid or deleted as documents were not converted': 'Dateien, die du als Dokumente ausgeblendet oder gelöscht hast, wurden nicht umgewandelt',
   'To convert them, restore them and re-read the import': 'Stelle sie dazu wieder her und lies den Import erneut',
+
+  // Limits
+  'Some emails were stored without their bookings': 'Einige E-Mails wurden ohne ihre Buchungen gespeichert',
+  'Of some emails, only the beginning can be searched': 'Von einigen E-Mails lässt sich nur der Anfang durchsuchen',
+  'Some items or attachments are too large, and were rejected': 'Einige Elemente oder Anhänge sind zu groß und wurden abgelehnt',
+  'The limit is # MiB for all that one item expands to': 'Die Grenze liegt bei $1 MiB für alles, was aus einem Element entpackt wird',
+  'The limit is # passes in a bundle': 'Die Grenze liegt bei $1 Pässen in einem Paket',
+  'The limit is # MiB for a pass, or for all passes of an email': 'Die Grenze liegt bei $1 MiB für einen Pass oder alle Pässe einer E-Mail',
+  'The limit is # MiB for the fields or the translations of a pass': 'Die Grenze liegt bei $1 MiB für die Felder oder Übersetzungen eines Passes',
+  'The limit is # MiB for a text in Outlook': 'Die Grenze liegt bei $1 MiB für einen Text in Outlook',
+  'The limit is # attachments of an email': 'Die Grenze liegt bei $1 Anhängen einer E-Mail',
+  'The limit is # emails within each other': 'Die Grenze liegt bei $1 ineinander verschachtelten E-Mails',
+  'The limit is # MiB for the formatted text of a note': 'Die Grenze liegt bei $1 MiB für den formatierten Text einer Notiz',
 
   // Damaged and unsupported files
   'The file is truncated': 'Die Datei ist abgeschnitten',

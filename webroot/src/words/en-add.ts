@@ -383,6 +383,7 @@ export const add = {
     'deleted-by-you': ['Deleted by you', 'You permanently deleted this period'],
     'value-too-long': ['Too long', 'A value or row exceeds the size limit'],
     'element-too-large': ['Too large', 'The record exceeds the size limit'],
+    'item-too-large': ['Too large', 'The item or one of its attachments exceeds a limit'],
     'value-too-deep': ['Nested too deeply', 'A value exceeds the nesting limit'],
     'cut-off': ['Truncated', 'The file ends in the middle of this record'],
     'message-damaged': ['Damaged message', 'The other messages were read'],

@@ -29,6 +29,13 @@ record NoteObject(long rowId, Map<String, Object> values) {
         return NUMBER.matcher(column).replaceFirst("");
     }
 
+    /** Returns the bytes of its texts, roughly. */
+    long measure() {
+        return values.values().stream()
+                .mapToLong(value -> value instanceof String text ? (long) Character.BYTES * text.length() : 0)
+                .sum();
+    }
+
     String getText(String column) {
         return values.get(column) instanceof String text ? text : "";
     }

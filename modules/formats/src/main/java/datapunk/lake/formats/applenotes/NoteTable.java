@@ -1,5 +1,6 @@
 package datapunk.lake.formats.applenotes;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -35,8 +36,8 @@ final class NoteTable {
         String format(ProtoMessage cell) throws DataFormatException;
     }
 
-    NoteTable(byte[] packed) throws DataFormatException {
-        table = ProtoMessage.unpack(packed);
+    NoteTable(byte[] packed, ItemBudget budget) throws DataFormatException {
+        table = ProtoMessage.unpack(packed, budget);
         objects = table.list(3);
         uuids = table.list(6);
     }

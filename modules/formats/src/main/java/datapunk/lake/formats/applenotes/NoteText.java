@@ -2,6 +2,7 @@ package datapunk.lake.formats.applenotes;
 
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.Attachment;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
 import java.util.HashSet;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.zip.DataFormatException;
  */
 final class NoteText {
     private static final int CHECKLIST_STYLE = 103;
+    /** What looking up a row costs the budget. */
+    private static final int ROW_BYTES = 2048;
+
     private static final String TABLE = "com.apple.notes.table";
     private static final String INLINE = "com.apple.notes.inlinetextattachment";
     private static final String PLACEHOLDER = "\ufffc";
@@ -26,10 +30,12 @@ final class NoteText {
     private final NoteStore store;
     private final NoteBuilder note;
     private final Sink sink;
+    private final ItemBudget budget;
     private final Set<String> seenTables = new HashSet<>();
     private boolean isInTable;
 
-    NoteText(NoteStore store, NoteBuilder note, Sink sink) {
+    NoteText(NoteStore store, NoteBuilder note, Sink sink, ItemBudget budget) {
+        this.budget = budget;
         this.store = store;
         this.note = note;
         this.sink = sink;
@@ -46,12 +52,18 @@ final class NoteText {
             String id = attachment.get(1).toText();
             String part = id.isEmpty() || plain.length() > NoteBuilder.MAX_TEXT
                     ? text.substring(at, end)
-                    : expand(store.getAttachment(id), attachment.get(2).toText());
+                    : expand(payFor(store.getAttachment(id)), attachment.get(2).toText());
             append(plain, part, findCheckbox(run.get(2)));
             note.addLink(run.get(9).toText());
             at = end;
         }
         return plain.append(text, at, text.length()).toString().replace(PLACEHOLDER, "");
+    }
+
+    /** Any number of runs can refer to the same row. */
+    private NoteObject payFor(NoteObject row) {
+        budget.spend(ROW_BYTES + row.measure());
+        return row;
     }
 
     private static String findCheckbox(ProtoMessage paragraph) throws DataFormatException {
@@ -97,7 +109,7 @@ final class NoteText {
         sink.count("tables");
         isInTable = true;
         try {
-            return new NoteTable(store.readTable(table)).toText(this::format);
+            return new NoteTable(store.readTable(table), budget).toText(this::format);
         } catch (DataFormatException e) {
             sink.count("unreadableTables");
             sink.assumed("Some tables could not be read. Their notes have the summary that Notes keeps of them.");
@@ -110,14 +122,14 @@ final class NoteText {
     /** Scans and drawings have no file of their own. Before macOS 14, a file's path has no generation. */
     private void attach(NoteObject attachment, String type) {
         sink.count("attachments");
-        NoteObject file = store.get(attachment.getNumber("ZMEDIA"));
+        NoteObject file = payFor(store.get(attachment.getNumber("ZMEDIA")));
         String name = file.getText("ZFILENAME");
         long bytes = attachment.isSet("ZFILESIZE") ? attachment.getNumber("ZFILESIZE") : -1;
         if (name.isEmpty()) {
             note.attach(Attachment.absent(attachment.getText("ZTITLE"), type, bytes), Optional.empty());
             return;
         }
-        String account = store.get(file.getNumber("ZACCOUNT")).getText("ZIDENTIFIER");
+        String account = payFor(store.get(file.getNumber("ZACCOUNT"))).getText("ZIDENTIFIER");
         String path = Stream.of(
                         "Accounts", account, "Media", file.getText("ZIDENTIFIER"), file.getText("ZGENERATION"), name)
                 .filter(part -> !part.isEmpty())

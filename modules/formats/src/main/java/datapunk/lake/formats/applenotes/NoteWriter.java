@@ -2,6 +2,8 @@ package datapunk.lake.formats.applenotes;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.notes.NoteBuilder;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
@@ -102,10 +104,13 @@ final class NoteWriter {
         try {
             byte[] packed = store.readText(textRow);
             if (packed.length > 0) {
-                return new NoteText(store, parts, sink).format(ProtoMessage.unpack(packed));
+                var budget = new ItemBudget();
+                return new NoteText(store, parts, sink, budget).format(ProtoMessage.unpack(packed, budget));
             }
             sink.count("notesWithoutText");
             sink.assumed("This device had not downloaded the text of some notes. Their titles were kept.");
+        } catch (LimitException e) {
+            parts.markCut(e);
         } catch (DataFormatException e) {
             sink.count("unreadableTexts");
             hasDamagedText = true;

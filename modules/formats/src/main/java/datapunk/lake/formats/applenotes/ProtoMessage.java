@@ -1,5 +1,7 @@
 package datapunk.lake.formats.applenotes;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +19,9 @@ final class ProtoMessage {
     /** Most bytes of a message, packed or unpacked. */
     static final int MAX_BYTES = 16 << 20;
 
-    private static final int MAX_VALUES = 300_000;
+    /** What passing a field costs the budget. References let a table look up the same fields very often. */
+    private static final int STEP_BYTES = 2;
+
     private static final int VARINT = 0;
     private static final int FIXED_64 = 1;
     private static final int DELIMITED = 2;
@@ -25,18 +29,21 @@ final class ProtoMessage {
 
     private final ByteBuffer bytes;
 
-    private ProtoMessage(ByteBuffer bytes) {
+    private final ItemBudget budget;
+
+    private ProtoMessage(ByteBuffer bytes, ItemBudget budget) {
         this.bytes = bytes;
+        this.budget = budget;
     }
 
     /** Unpacks a note or a table. Both lie at the fields 2 and 3 of a gzipped message. */
-    static ProtoMessage unpack(byte[] packed) throws DataFormatException {
+    static ProtoMessage unpack(byte[] packed, ItemBudget budget) throws DataFormatException {
+        budget.spend(packed.length);
         try (var in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
             byte[] all = in.readNBytes(MAX_BYTES);
-            if (in.read() >= 0) {
-                throw new DataFormatException("The message is too long.");
-            }
-            return new ProtoMessage(ByteBuffer.wrap(all)).get(2, 3);
+            budget.spend(all.length);
+            LimitException.require(in.read() < 0, "16 MiB for the formatted text of a note");
+            return new ProtoMessage(ByteBuffer.wrap(all), budget).get(2, 3);
         } catch (IOException e) {
             throw new DataFormatException(e.getMessage());
         }
@@ -47,7 +54,7 @@ final class ProtoMessage {
         ProtoMessage message = this;
         for (int field : path) {
             ByteBuffer in = message.bytes.duplicate();
-            message = new ProtoMessage(seek(in, field, DELIMITED) ? take(in, readVarint(in)) : in.slice());
+            message = new ProtoMessage(seek(in, field, DELIMITED) ? take(in, readVarint(in)) : in.slice(), budget);
         }
         return message;
     }
@@ -57,10 +64,8 @@ final class ProtoMessage {
         List<ProtoMessage> values = new ArrayList<>();
         ByteBuffer in = bytes.duplicate();
         while (seek(in, field, DELIMITED)) {
-            if (values.size() == MAX_VALUES) {
-                throw new DataFormatException("A field has too many values.");
-            }
-            values.add(new ProtoMessage(take(in, readVarint(in))));
+            budget.spendOnObjects(1);
+            values.add(new ProtoMessage(take(in, readVarint(in)), budget));
         }
         return values;
     }
@@ -73,17 +78,20 @@ final class ProtoMessage {
 
     /** Its own bytes, as the value of a string field. */
     String toText() {
+        budget.spend((long) Character.BYTES * bytes.remaining());
         return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
     /** Its own bytes, as a key for maps. */
     ByteBuffer toKey() {
+        budget.spend(bytes.remaining());
         return bytes.asReadOnlyBuffer();
     }
 
     /** Advances to the next value of a field, or to the end. */
-    private static boolean seek(ByteBuffer in, int field, int wireType) throws DataFormatException {
+    private boolean seek(ByteBuffer in, int field, int wireType) throws DataFormatException {
         while (in.hasRemaining()) {
+            budget.spend(STEP_BYTES);
             long tag = readVarint(in);
             if (tag == ((field << 3) | wireType)) {
                 return true;

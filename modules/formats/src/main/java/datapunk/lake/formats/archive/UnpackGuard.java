@@ -1,5 +1,6 @@
 package datapunk.lake.formats.archive;
 
+import datapunk.lake.formats.limit.LimitException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
@@ -144,11 +145,13 @@ public final class UnpackGuard {
 
     /**
      * Runs a step of a library. On damaged bytes a library may throw any exception; here all of them become an {@link
-     * IOException}.
+     * IOException}. An exceeded limit is no damage, and is passed on.
      */
     public static <T> T wrapFailures(Step<T> step) throws IOException {
         try {
             return step.run();
+        } catch (LimitException e) {
+            throw e;
         } catch (RuntimeException e) {
             throw new IOException("the compressed data is invalid", e);
         }

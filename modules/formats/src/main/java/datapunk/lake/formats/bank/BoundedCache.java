@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /** Remembers the results of a slow function whose argument rarely changes within a file. */
 final class BoundedCache<K, V> {
-    private static final int MAX_SIZE = 1000;
+    private static final int MAX_SIZE = 100;
 
     private final Map<K, V> results = new HashMap<>();
 

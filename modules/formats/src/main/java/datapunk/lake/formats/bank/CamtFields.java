@@ -12,11 +12,11 @@ final class CamtFields {
     private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d{1,20}\\.?\\d{0,20}|\\.\\d{1,20})");
 
     private final Map<String, String> texts = new LinkedHashMap<>();
-    private int length;
+    private long length;
 
     /** Adds a text. Those with the same path are joined. */
     void add(String path, String text) {
-        length += text.length();
+        length += path.length() > StatementText.MAX_NAME ? StatementText.MAX_LENGTH + 1 : text.length();
         if (!text.isEmpty() && !isTooLong()) {
             texts.merge(path, text, (first, second) -> first + " " + second);
         }

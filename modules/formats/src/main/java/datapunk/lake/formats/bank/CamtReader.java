@@ -20,11 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the reports, statements and notifications of ISO 20022: CAMT.052, 053 and 054, in any version. */
 public final class CamtReader extends StatementReader {
     private static final Map<String, String> FORMATS =
             Map.of("Rpt", "camt.052", "Stmt", "camt.053", "Ntfctn", "camt.054");
+    private static final String BANK = "Acct/Svcr/FinInstnId/ClrSysMmbId/MmbId";
+    private static final Set<String> CHECKED_BALANCES = Set.of("OPBD", "PRCD", "CLBD");
     private static final Pattern MESSAGE = Pattern.compile("[<:]BkToCstmr(AcctRpt|Stmt|DbtCdtNtfctn)");
 
     @Override
@@ -106,7 +109,10 @@ public final class CamtReader extends StatementReader {
                 open.push(new OpenElement("", new CamtFields()));
             } else {
                 OpenElement parent = open.element();
-                String path = parent.path().isEmpty() ? name : parent.path() + "/" + name;
+                // A path that is too long makes its fields too long, so it need not grow further.
+                String path = parent.path().length() > StatementText.MAX_NAME
+                        ? parent.path()
+                        : parent.path().isEmpty() ? name : parent.path() + "/" + name;
                 String currency = xml.attribute("Ccy");
                 if (currency != null) {
                     parent.fields().add(path + "/Ccy", currency);
@@ -123,7 +129,10 @@ public final class CamtReader extends StatementReader {
             } else if (name.equals("TxDtls")) {
                 entry.addTransaction(fields);
             } else if (name.equals("Bal")) {
-                balancesByType.put(fields.get("Tp/CdOrPrtry/Cd", "Tp/Cd"), fields);
+                String type = fields.get("Tp/CdOrPrtry/Cd", "Tp/Cd");
+                if (CHECKED_BALANCES.contains(type)) {
+                    balancesByType.put(type, fields);
+                }
             } else if (name.equals("Ntry")) {
                 writeEntry();
             } else {
@@ -143,7 +152,7 @@ public final class CamtReader extends StatementReader {
             Optional<PaymentTime> booked =
                     PaymentTime.parse(day.substring(0, Math.min(day.length(), "yyyy-mm-dd".length())));
             Optional<BigDecimal> amount = fields.readAmount();
-            if (entry.isTooLong()) {
+            if (entry.isTooLong() || hasLongName()) {
                 reject("value-too-long", "");
             } else if (booked.isEmpty()) {
                 reject(day.isEmpty() ? "time-missing" : "time-invalid", "BookgDt");
@@ -159,9 +168,18 @@ public final class CamtReader extends StatementReader {
             }
         }
 
+        private boolean hasLongName() {
+            return Stream.of(findAccountNumber(), statement.get(BANK), statement.get("Acct/Ccy"))
+                    .anyMatch(name -> name.length() > StatementText.MAX_NAME);
+        }
+
+        private String findAccountNumber() {
+            return statement.get("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id");
+        }
+
         private BankAccount findAccount() {
-            String number = statement.get("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id");
-            String bank = statement.get("Acct/Svcr/FinInstnId/ClrSysMmbId/MmbId");
+            String number = findAccountNumber();
+            String bank = statement.get(BANK);
             return number.isEmpty()
                     ? BankAccount.named("CAMT")
                     : accounts.get(List.of(number, bank), _ -> BankAccount.parse(number, bank));

@@ -193,7 +193,7 @@ public final class Mt940Reader extends StatementReader {
             }
             sink.count(":61:");
             Matcher parts = ENTRY.matcher(field.getFirstLine() + "    ");
-            if (field.length + details.length > StatementText.MAX_LENGTH) {
+            if (field.length + details.length > StatementText.MAX_LENGTH || account.length() > StatementText.MAX_NAME) {
                 reject(field, "value-too-long");
             } else if (!parts.matches()) {
                 reject(field, "amount-invalid");

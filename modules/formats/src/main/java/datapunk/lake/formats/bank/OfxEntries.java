@@ -137,7 +137,7 @@ final class OfxEntries {
         }
         if (ENTRIES.contains(name)) {
             entry = new OfxEntry(position, name.equals("STMTTRNP"), new LinkedHashMap<>(), statement);
-            isTooLong = false;
+            isTooLong = statement.values().stream().anyMatch(value -> value.length() > StatementText.MAX_NAME);
         } else if (entry != null) {
             isTooLong |= entry.fields().size() >= MAX_FIELDS;
             if (!isTooLong) {

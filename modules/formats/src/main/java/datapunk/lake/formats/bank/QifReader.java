@@ -86,7 +86,7 @@ public final class QifReader extends StatementReader {
                 String line = decoder.decodeLatin1(raw, "").strip();
                 if (line.startsWith("^") || line.startsWith("!")) {
                     finishEntry();
-                    section = line.matches("(?i)!(type|account).*") ? line : section;
+                    section = line.matches("(?i)!(type|account).*") ? StatementText.shorten(line) : section;
                 } else if (!line.isEmpty() && !line.startsWith("#") && line.charAt(0) > ' ') {
                     start = length == 0 ? position : start;
                     length += line.length();
@@ -119,7 +119,7 @@ public final class QifReader extends StatementReader {
             } else if (!ACCOUNT_TYPE.matcher(section).matches()) {
                 sink.count("otherEntries");
                 sink.assumed("Investments and lists, such as those of categories, are not imported.");
-            } else if (length > StatementText.MAX_LENGTH) {
+            } else if (length > StatementText.MAX_LENGTH || account.length() > StatementText.MAX_NAME) {
                 sink.reject("value-too-long", "", start, describe());
             } else if (lines.stream().anyMatch("POpening Balance"::equalsIgnoreCase)) {
                 sink.count("openingBalances");

@@ -11,6 +11,9 @@ final class StatementText {
     /** The longest line or value. */
     static final int MAX_LENGTH = 100_000;
 
+    /** The longest name of an account, a currency or a field. Each entry repeats it. */
+    static final int MAX_NAME = 1000;
+
     private static final int FRAGMENT = 300;
     private static final int START = 4096;
     private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";

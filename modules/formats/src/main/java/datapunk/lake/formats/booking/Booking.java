@@ -1,11 +1,15 @@
 package datapunk.lake.formats.booking;
 
 import datapunk.lake.formats.bank.StatedPrice;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.model.Shape;
 import java.util.Optional;
 
 /** A booking or an order, while a reader collects it. Its texts are clean, and empty where they are unknown. */
 final class Booking {
+    /** What one costs the budget of its item. Storing it takes far longer than reading it. */
+    private static final int COST_BYTES = 64 << 10;
+
     /** Empty for an order. */
     final Optional<BookingType> type;
 
@@ -31,7 +35,8 @@ final class Booking {
     /** What identifies the Wallet pass that it is from, if any. */
     String pass = "";
 
-    Booking(Optional<BookingType> type) {
+    Booking(Optional<BookingType> type, ItemBudget budget) {
+        budget.spend(COST_BYTES);
         this.type = type;
     }
 

@@ -44,9 +44,17 @@ final class BookingWriter {
      * @param email the public ID of the email, or empty
      * @param key what identifies the email whatever its time is, or empty
      * @param time when the email was sent or the pass was made
-     * @param sender a name and an address, or empty
+     *
      */
-    record Origin(String email, String key, Optional<OffsetDateTime> time, String sender, long position) {}
+    record Origin(String email, String key, Optional<OffsetDateTime> time, Sender sender, long position) {}
+
+    /** Who has sent an email. Either text can be empty. */
+    record Sender(String name, String domain) {
+        /** Reads {@code Name <address>}, or one of the two. */
+        static Sender parse(String sender) {
+            return new Sender(findName(sender), findDomain(sender));
+        }
+    }
 
     BookingWriter(ZonelessTimes times, Sink sink) {
         this.sink = sink;
@@ -77,7 +85,8 @@ final class BookingWriter {
                     .key(key, origin.key())
                     .span(span)
                     .shape(booking.position)
-                    .title(PlainText.findFirst(booking.title, booking.seller, findName(origin.sender())))
+                    .title(PlainText.findFirst(
+                            booking.title, booking.seller, origin.sender().name()))
                     .body(booking.text)
                     .attributes(attributes.build())
                     .build());
@@ -103,14 +112,14 @@ final class BookingWriter {
         put("reference", booking.reference);
         put("status", booking.isCancelled ? "cancelled" : "confirmed");
         booking.price.ifPresent(price -> price.addTo(attributes));
-        put("seller", PlainText.findFirst(booking.seller, findName(origin.sender())));
+        put("seller", PlainText.findFirst(booking.seller, origin.sender().name()));
         put("venue", booking.venue);
         put("from", booking.from);
         put("to", booking.to);
         put("town", booking.town);
         put("country", booking.country);
         put(EmailRecords.ATTRIBUTE, origin.email());
-        put("senderDomain", findDomain(origin.sender()));
+        put("senderDomain", origin.sender().domain());
         put("format", booking.pass.isEmpty() ? "markup" : "pkpass");
         put("series", hash(computeSeries(booking, origin)));
         put("leg", booking.leg.isEmpty() ? "" : hash(booking.leg));

@@ -1,6 +1,8 @@
 package datapunk.lake.formats.booking;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.kind.EmailRecords;
@@ -13,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Reads the bookings and orders in the markup and the attached passes of the emails of one file. */
@@ -29,9 +32,10 @@ public final class EmailBookings {
      * @param offset that of its sender's clock
      * @param sender as {@code Name <address>}, or one of the two
      * @param html those of its HTML parts that may have markup
-     * @param passes the bytes of its attached passes and bundles of passes
+     * @param passes the bytes of its attached passes and bundles, which throw if they were too many to keep
      */
-    public record Email(ItemRecord item, ZoneOffset offset, String sender, List<String> html, List<byte[]> passes) {}
+    public record Email(
+            ItemRecord item, ZoneOffset offset, String sender, List<String> html, List<Supplier<byte[]>> passes) {}
 
     /** Writes to the sink of the emails. */
     public EmailBookings(ZonelessTimes times, Sink sink) {
@@ -39,27 +43,46 @@ public final class EmailBookings {
         this.writer = new BookingWriter(times, sink);
     }
 
-    /** Adds the records of an email, after its own. */
-    public void add(Email email) {
+    /** Adds the records of an email, after its own. An HTML part or a bundle beyond a limit gives none. */
+    public void add(Email email, ItemBudget budget) {
         List<Booking> bookings = new ArrayList<>();
-        for (String html : email.html()) {
-            // Most markup describes a button or the sender.
-            if (html.contains("eservation") || ORDER.matcher(html).find()) {
-                for (Thing thing : HtmlMarkup.listThings(html)) {
-                    bookings.addAll(Reservations.read(thing, sink));
-                    Orders.read(thing, sink).ifPresent(bookings::add);
-                }
-            }
-        }
-        for (byte[] bytes : email.passes()) {
-            try {
-                PassArchive.read(bytes).forEach(pass -> pass.readBooking(sink).ifPresent(bookings::add));
-            } catch (IOException _) {
-                sink.assumed("Some attached Wallet passes are damaged, and gave no booking.");
-            }
-        }
+        email.html().forEach(html -> bookings.addAll(readWithinLimits(() -> readMarkup(html, budget))));
+        email.passes().forEach(pass -> bookings.addAll(readWithinLimits(() -> readPasses(pass.get(), budget))));
         if (!bookings.isEmpty()) {
             writer.write(bookings, EmailRecords.BOOKINGS, describe(email));
+        }
+    }
+
+    private List<Booking> readWithinLimits(Supplier<List<Booking>> reader) {
+        try {
+            return reader.get();
+        } catch (LimitException e) {
+            sink.count("bookings_over_limit");
+            sink.assumed("Some emails were stored without their bookings. " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private List<Booking> readMarkup(String html, ItemBudget budget) {
+        List<Booking> bookings = new ArrayList<>();
+        // Most markup describes a button or the sender.
+        if (html.contains("eservation") || ORDER.matcher(html).find()) {
+            for (Thing thing : HtmlMarkup.listThings(html, budget)) {
+                bookings.addAll(Reservations.read(thing, sink));
+                Orders.read(thing, sink).ifPresent(bookings::add);
+            }
+        }
+        return bookings;
+    }
+
+    private List<Booking> readPasses(byte[] bytes, ItemBudget budget) {
+        try {
+            return PassArchive.read(bytes, budget).stream()
+                    .flatMap(pass -> pass.readBooking(sink).stream())
+                    .toList();
+        } catch (IOException _) {
+            sink.assumed("Some attached Wallet passes are damaged, and gave no booking.");
+            return List.of();
         }
     }
 
@@ -79,7 +102,7 @@ public final class EmailBookings {
                 sent.stream()
                         .mapToObj(time -> Instant.ofEpochMilli(time).atOffset(email.offset()))
                         .findFirst(),
-                email.sender(),
+                BookingWriter.Sender.parse(email.sender()),
                 item.position());
     }
 }

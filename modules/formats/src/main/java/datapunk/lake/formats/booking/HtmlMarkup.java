@@ -1,5 +1,7 @@
 package datapunk.lake.formats.booking;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.text.BoundedHtml;
 import datapunk.lake.formats.text.HtmlText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,32 +13,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
+import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 
 /** Finds the things that an HTML text describes in JSON-LD or microdata. */
 final class HtmlMarkup {
     private static final int MAX_TEXT = 1000;
+    /** What a step through the tree costs the budget. */
+    private static final int STEP_BYTES = 8;
+
     private static final Pattern WRAPPER = Pattern.compile("(//\\s*)?(<!\\[CDATA\\[|<!--)");
     private static final Pattern VOID_TAG = Pattern.compile("(?i)<(meta|link)\\b");
 
     /** An action describes what the reader could book, and not what is booked. */
     private static final Set<String> IGNORED = Set.of("potentialaction", "action", "@context");
 
-    private HtmlMarkup() {}
+    private final ItemBudget budget;
+
+    private HtmlMarkup(ItemBudget budget) {
+        this.budget = budget;
+    }
 
     /** Lists all things once, each before those within it. */
-    static List<Thing> listThings(String html) {
+    static List<Thing> listThings(String html, ItemBudget budget) {
         // A browser moves a meta element out of its table, and so out of its item. A hidden input stays.
-        Document document = Jsoup.parse(VOID_TAG.matcher(html).replaceAll("<input type=hidden "));
+        Document document = BoundedHtml.parse(VOID_TAG.matcher(html).replaceAll("<input type=hidden "), budget);
+        budget.check();
         List<Thing> roots = new ArrayList<>();
         for (Element script : document.select("script[type*=ld+json]")) {
             String json = WRAPPER.matcher(script.data()).replaceAll(" ");
-            roots.addAll(LenientJson.parse(json.contains("\"") ? json : Parser.unescapeEntities(json, true)));
+            roots.addAll(LenientJson.parse(json.contains("\"") ? json : Parser.unescapeEntities(json, true), budget));
         }
-        roots.addAll(readMicrodata(document));
+        roots.addAll(new HtmlMarkup(budget).readMicrodata(document));
         List<Thing> things = flatten(roots);
         resolveReferences(things);
         return things;
@@ -72,12 +83,12 @@ final class HtmlMarkup {
         }
     }
 
-    private static List<Thing> readMicrodata(Document document) {
+    private List<Thing> readMicrodata(Document document) {
         var items = new IdentityHashMap<Element, Thing>();
         Map<String, List<Thing>> referrers = new HashMap<>();
         List<Thing> roots = new ArrayList<>();
         for (Element element : document.select("[itemscope], [itemtype]")) {
-            var item = new Thing();
+            var item = new Thing(budget);
             item.add("@type", element.attr("itemtype"));
             items.put(element, item);
             for (String id : splitWords(element.attr("itemref"))) {
@@ -105,8 +116,7 @@ final class HtmlMarkup {
     }
 
     /** Finds the item around a property, and those that refer to it with {@code itemref}. */
-    private static List<Thing> findOwners(
-            Element property, Map<Element, Thing> items, Map<String, List<Thing>> referrers) {
+    private List<Thing> findOwners(Element property, Map<Element, Thing> items, Map<String, List<Thing>> referrers) {
         List<Thing> owners = new ArrayList<>();
         for (Element element = property; element != null; element = element.parent()) {
             Thing item = items.get(element);
@@ -114,22 +124,33 @@ final class HtmlMarkup {
                 owners.add(item);
                 break;
             }
-            owners.addAll(referrers.getOrDefault(element.id(), List.of()));
+            List<Thing> referring = referrers.getOrDefault(element.id(), List.of());
+            budget.spend(STEP_BYTES * (1L + referring.size()) + element.id().length());
+            owners.addAll(referring);
         }
         return owners;
     }
 
-    private static String readValue(Element element) {
+    private String readValue(Element element) {
         for (String attribute : List.of("content", "datetime", "value")) {
             if (element.hasAttr(attribute)) {
                 return element.attr(attribute);
             }
         }
+        element.forEachNode(this::payForVisit);
         String text = HtmlText.of(element, MAX_TEXT);
         return text.isBlank() ? element.attr("href") : text;
     }
 
-    private static List<String> splitWords(String text) {
-        return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
+    /** The text of a property is read again for each property around it. */
+    private void payForVisit(Node node) {
+        String examined = node instanceof TextNode words ? words.getWholeText() : node.attr("style");
+        budget.spend(STEP_BYTES + examined.length());
+    }
+
+    private List<String> splitWords(String text) {
+        List<String> words = text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
+        budget.spend(text.length() + (long) ItemBudget.OBJECT_BYTES * words.size());
+        return words;
     }
 }

@@ -1,9 +1,11 @@
 package datapunk.lake.formats.booking;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Parses JSON as templates write it: with comments, missing values, too many or too few commas, single quotes, and
@@ -15,16 +17,21 @@ import java.util.function.Consumer;
 final class LenientJson {
     private static final int MAX_DEPTH = 64;
 
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\s)\\s++/[/*].*");
+
     private final String text;
+    private final ItemBudget budget;
     private int at;
 
-    private LenientJson(String text) {
+    private LenientJson(String text, ItemBudget budget) {
         this.text = text;
+        this.budget = budget;
     }
 
     /** Returns the outermost objects of a text. What surrounds them is ignored. */
-    static List<Thing> parse(String text) {
-        var parser = new LenientJson(text);
+    static List<Thing> parse(String text, ItemBudget budget) {
+        budget.spend((long) Thing.READING_COST * text.length());
+        var parser = new LenientJson(text, budget);
         List<Thing> things = new ArrayList<>();
         while (parser.skipSpace()) {
             if (text.charAt(parser.at++) == '{') {
@@ -35,7 +42,7 @@ final class LenientJson {
     }
 
     private Thing readObject(int depth) {
-        var thing = new Thing();
+        var thing = new Thing(budget);
         while (skipSpace() && !take('}')) {
             if (isAtAny(",:[]{")) {
                 at++;
@@ -67,7 +74,7 @@ final class LenientJson {
         } else if (isAtAny("\"'")) {
             values.accept(readString());
         } else {
-            String word = readWord(",}]\n").replaceFirst("\\s+/[/*].*", "");
+            String word = COMMENT.matcher(readWord(",}]\n")).replaceFirst("");
             values.accept(word.equals("null") ? "" : word);
         }
     }

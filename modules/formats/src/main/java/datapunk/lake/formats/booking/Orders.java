@@ -19,7 +19,7 @@ final class Orders {
         if (!thing.listTypes().contains("order")) {
             return Optional.empty();
         }
-        var order = new Booking(Optional.empty());
+        var order = new Booking(Optional.empty(), thing.getBudget());
         order.reference = readText(thing, "orderNumber", "confirmationNumber", "identifier");
         order.isCancelled = MarkupValues.isCancelled(thing, "orderStatus");
         order.start = StatedTime.parse(thing.getText("orderDate"));

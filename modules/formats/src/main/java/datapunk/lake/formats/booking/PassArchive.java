@@ -3,9 +3,12 @@ package datapunk.lake.formats.booking;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.SilentSink;
 import datapunk.lake.formats.archive.UnpackGuard;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
@@ -25,25 +30,40 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 final class PassArchive {
     private static final int MAX_TEXT_BYTES = 1 << 20;
     private static final int MAX_PASSES = 50;
+
+    /** What the library holds for each entry of a zip's directory. */
+    private static final int ENTRY_BYTES = 1024;
+
+    private static final int ENTRY_SIGNATURE = 0x504b0102;
+
     private static final Pattern STRINGS = Pattern.compile("(?:.*/)?([^/]+)\\.lproj/pass\\.strings");
     private static final Pattern TRANSLATION = Pattern.compile(
-            "(?m)^\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([\\w.-]++))\\s*+=\\s*+\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+            "(?m)^[ \\t]*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([\\w.-]++))\\s*+=\\s*+\"((?:[^\"\\\\]++|\\\\.)*+)\"");
     private static final List<String> LANGUAGES = List.of("base", "de", "en");
 
-    private PassArchive() {}
+    private final ItemBudget budget;
+
+    private PassArchive(ItemBudget budget) {
+        this.budget = budget;
+    }
 
     /** @throws IOException if the bytes are no zip, or have no pass */
-    static List<WalletPass> read(byte[] bytes) throws IOException {
-        List<WalletPass> passes = UnpackGuard.wrapFailures(() -> unpack(bytes, true));
+    static List<WalletPass> read(byte[] bytes, ItemBudget budget) throws IOException {
+        List<WalletPass> passes = UnpackGuard.wrapFailures(() -> new PassArchive(budget).unpack(bytes, true));
         if (passes.isEmpty()) {
             throw new IOException("There is no pass.json.");
         }
         return passes;
     }
 
-    private static List<WalletPass> unpack(byte[] bytes, boolean mayBeBundle) throws IOException {
+    private List<WalletPass> unpack(byte[] bytes, boolean mayBeBundle) throws IOException {
         List<WalletPass> passes = new ArrayList<>();
-        try (ZipFile zip = ZipFile.builder().setByteArray(bytes).get()) {
+        budget.spend(ENTRY_BYTES * countEntries(bytes));
+        // Many entries can share one large local header, which would be copied for each.
+        try (ZipFile zip = ZipFile.builder()
+                .setByteArray(bytes)
+                .setIgnoreLocalFileHeader(true)
+                .get()) {
             List<ZipArchiveEntry> entries = Collections.list(zip.getEntries()).stream()
                     .filter(entry -> !entry.getName().startsWith("__MACOSX"))
                     .toList();
@@ -51,19 +71,19 @@ final class PassArchive {
                     .filter(entry -> isDescription(entry)
                             || (mayBeBundle && entry.getName().endsWith(".pkpass")))
                     .toList();
-            if (wanted.size() > MAX_PASSES) {
-                throw new IOException("There are too many passes.");
-            }
+            LimitException.require(wanted.size() <= MAX_PASSES, "50 passes in a bundle");
+            Map<String, String> translations =
+                    wanted.stream().anyMatch(PassArchive::isDescription) ? readTranslations(zip, entries) : Map.of();
             for (ZipArchiveEntry entry : wanted) {
                 if (!isDescription(entry)) {
-                    passes.addAll(unpack(readEntry(zip, entry, PassReader.MAX_BYTES), false));
+                    passes.addAll(unpack(readEntry(zip, entry, PassReader.MAX_BYTES, PassReader.LIMIT), false));
                     continue;
                 }
-                Map<String, String> translations = readTranslations(zip, entries);
+
                 Optional<Instant> made = entry.getTime() < 0
                         ? Optional.empty()
                         : Optional.of(entry.getTimeLocal().toInstant(ZoneOffset.UTC));
-                LenientJson.parse(decode(readEntry(zip, entry, MAX_TEXT_BYTES))).stream()
+                LenientJson.parse(readText(zip, entry), budget).stream()
                         .limit(1)
                         .forEach(json -> passes.add(new WalletPass(json, translations, made)));
             }
@@ -71,12 +91,20 @@ final class PassArchive {
         return passes;
     }
 
+    /** Returns how many entries a zip has at most, without opening it. */
+    private static long countEntries(byte[] zip) {
+        var bytes = ByteBuffer.wrap(zip);
+        return IntStream.rangeClosed(0, zip.length - Integer.BYTES)
+                .filter(at -> bytes.getInt(at) == ENTRY_SIGNATURE)
+                .count();
+    }
+
     private static boolean isDescription(ZipArchiveEntry entry) {
         return ("/" + entry.getName()).endsWith("/pass.json");
     }
 
     /** Reads the English texts, or else the German ones, or else any. */
-    private static Map<String, String> readTranslations(ZipFile zip, List<ZipArchiveEntry> entries) throws IOException {
+    private Map<String, String> readTranslations(ZipFile zip, List<ZipArchiveEntry> entries) throws IOException {
         Optional<ZipArchiveEntry> chosen = entries.stream()
                 .filter(entry -> STRINGS.matcher(entry.getName()).matches())
                 .max(Comparator.comparingInt(entry -> LANGUAGES.indexOf(STRINGS.matcher(entry.getName())
@@ -85,7 +113,9 @@ final class PassArchive {
                         .toLowerCase(Locale.ROOT))));
         Map<String, String> translations = new HashMap<>();
         if (chosen.isPresent()) {
-            String text = decode(readEntry(zip, chosen.get(), MAX_TEXT_BYTES)).replaceAll("\";[ \\t]*+(?=\")", "\";\n");
+            String text = readText(zip, chosen.get()).replaceAll("\";[ \\t]*+(?=\")", "\";\n");
+            budget.spend((long) Thing.READING_COST * text.length());
+            budget.spendOnParts(text, '=');
             TRANSLATION
                     .matcher(text)
                     .results()
@@ -99,12 +129,20 @@ final class PassArchive {
         return text.replaceAll("\\\\[nrt]", " ").replaceAll("\\\\([\"'\\\\])", "$1");
     }
 
-    private static byte[] readEntry(ZipFile zip, ZipArchiveEntry entry, int max) throws IOException {
+    private String readText(ZipFile zip, ZipArchiveEntry entry) throws IOException {
+        return decode(readEntry(zip, entry, MAX_TEXT_BYTES, "1 MiB for the fields or the translations of a pass"));
+    }
+
+    private byte[] readEntry(ZipFile zip, ZipArchiveEntry entry, int max, String limit) throws IOException {
+        // Other methods allocate as much memory as the entry asks for, and Wallet does not read them either.
+        if (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
+            throw new IOException("A part is compressed with an unknown method.");
+        }
+        budget.spend(Math.clamp(entry.getCompressedSize(), 0, PassReader.MAX_BYTES));
         try (InputStream in = zip.getInputStream(entry)) {
             byte[] bytes = in.readNBytes(max + 1);
-            if (bytes.length > max) {
-                throw new IOException("A part is too large.");
-            }
+            budget.spend(bytes.length);
+            LimitException.require(bytes.length <= max, limit);
             return bytes;
         }
     }

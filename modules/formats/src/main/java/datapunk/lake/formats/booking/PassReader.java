@@ -4,22 +4,30 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.ZippedDocument;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a Wallet pass as one booking, or as one document if it is a card. */
 public final class PassReader implements FormatReader {
     /** The largest pass that is read, also as an attachment. */
     public static final int MAX_BYTES = 16 << 20;
+
+    /** Names that limit. */
+    public static final String LIMIT = "16 MiB for a pass, or for all passes of an email";
 
     private static final Feed FEED = new Feed("wallet", Feed.Precision.SECOND, false);
 
@@ -51,27 +59,37 @@ public final class PassReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         byte[] bytes = content.bytes().readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            sink.partial("This Wallet pass exceeds the limit of 16 MiB.");
-            return;
-        }
-        List<WalletPass> passes;
         try {
-            passes = PassArchive.read(bytes);
+            LimitException.require(bytes.length <= MAX_BYTES, LIMIT);
+            write(PassArchive.read(bytes, new ItemBudget()), content, sink);
+        } catch (LimitException e) {
+            OversizedItems.reject(sink, e, 0, content.name());
         } catch (IOException _) {
             sink.partial("This Wallet pass is damaged or has no pass.json. Download it again.");
-            return;
         }
+    }
+
+    /** Reads all passes before it writes any, so that a bundle beyond its budget is rejected whole. */
+    private static void write(List<WalletPass> passes, Content content, Sink sink) {
         var writer = new BookingWriter(new ZonelessTimes(content.options(), sink), sink);
+        List<Runnable> writes = new ArrayList<>();
         for (WalletPass pass : passes) {
-            sink.count("passes");
-            var origin = new BookingWriter.Origin(
-                    "", "", pass.getTimeMade().map(time -> time.atOffset(ZoneOffset.UTC)), "", 0);
-            pass.readBooking(sink)
-                    .ifPresentOrElse(
-                            booking -> writer.write(List.of(booking), FEED, origin),
-                            () -> sink.record(createCard(pass, content)));
+            Optional<Booking> booking = pass.readBooking(sink);
+            if (booking.isPresent()) {
+                var origin = new BookingWriter.Origin(
+                        "",
+                        "",
+                        pass.getTimeMade().map(time -> time.atOffset(ZoneOffset.UTC)),
+                        BookingWriter.Sender.parse(""),
+                        0);
+                writes.add(() -> writer.write(List.of(booking.get()), FEED, origin));
+            } else {
+                ItemRecord card = createCard(pass, content);
+                writes.add(() -> sink.record(card));
+            }
         }
+        sink.count("passes", passes.size());
+        writes.forEach(Runnable::run);
     }
 
     private static ItemRecord createCard(WalletPass pass, Content content) {

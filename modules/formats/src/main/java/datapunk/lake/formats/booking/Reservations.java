@@ -8,11 +8,13 @@ import datapunk.lake.formats.Sink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the reservations of schema.org, with the older names that Gmail's reference uses. Only the properties named here are stored. */
 final class Reservations {
     private static final String[] REFERENCE = {"reservationNumber", "reservationId", "confirmationNumber"};
+    private static final Pattern TYPE = Pattern.compile("\\w*reservation(package)?");
 
     private final Thing reservation;
     private final Thing subject;
@@ -24,7 +26,8 @@ final class Reservations {
         List<String> types = new ArrayList<>(reservation.listTypes());
         types.addAll(subject.listTypes());
         boolean isTaxi = types.contains("taxireservation");
-        this.booking = new Booking(Optional.of(isTaxi ? BookingType.OTHER : BookingType.find(types)));
+        this.booking =
+                new Booking(Optional.of(isTaxi ? BookingType.OTHER : BookingType.find(types)), reservation.getBudget());
     }
 
     /**
@@ -32,7 +35,7 @@ final class Reservations {
      * price on to its parts, which must be read after it.
      */
     static List<Booking> read(Thing thing, Sink sink) {
-        if (thing.listTypes().stream().noneMatch(type -> type.matches("\\w*reservation(package)?"))) {
+        if (thing.listTypes().stream().noneMatch(TYPE.asMatchPredicate())) {
             return List.of();
         }
         List<Thing> parts = thing.listNested("subReservation");
@@ -41,7 +44,7 @@ final class Reservations {
             return List.of();
         }
         List<Thing> subjects = thing.listThings("reservationFor");
-        return (subjects.isEmpty() ? List.of(new Thing()) : subjects)
+        return (subjects.isEmpty() ? List.of(new Thing(thing.getBudget())) : subjects)
                 .stream()
                         .map(subject -> new Reservations(thing, subject).read(sink))
                         .filter(booking -> !booking.reference.isEmpty() || booking.start.isPresent())

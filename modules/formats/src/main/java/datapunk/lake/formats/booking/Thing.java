@@ -1,5 +1,6 @@
 package datapunk.lake.formats.booking;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,22 +12,43 @@ import java.util.stream.Stream;
 /**
  * An object of JSON or an item of microdata. Each property has any number of texts and things, so that a value and a
  * list of values are read alike. Names are compared without case and without a prefix such as {@code schema:}.
+ *
+ * <p>References let many things share one, so each value is paid for whenever it is added or read.
  */
 final class Thing {
-    private static final Thing NONE = new Thing();
+    /** What a character costs each time that it is read, because it is then searched for tags and links. */
+    static final int READING_COST = 8;
+
+    private static final int LOOKUP_BYTES = 32;
+
+    private final ItemBudget budget;
 
     private final Map<String, List<Object>> properties = new LinkedHashMap<>();
 
+    Thing(ItemBudget budget) {
+        this.budget = budget;
+        budget.spendOnObjects(1);
+    }
+
+    /** The budget of the item that it is from. */
+    ItemBudget getBudget() {
+        return budget;
+    }
+
     /** Adds a text or a thing. A blank text is left out. */
     void add(String name, Object value) {
+        budget.spend(ItemBudget.OBJECT_BYTES + name.length() + measure(value));
         if (!(value instanceof String text && text.isBlank())) {
-            properties.computeIfAbsent(shorten(name), _ -> new ArrayList<>()).add(value);
+            properties.computeIfAbsent(shorten(name), _ -> new ArrayList<>(1)).add(value);
         }
     }
 
     /** Adds the properties of another thing that this one lacks. */
     void complete(Thing other) {
-        other.properties.forEach((name, values) -> properties.putIfAbsent(name, new ArrayList<>(values)));
+        other.properties.forEach((name, values) -> {
+            budget.spend(ItemBudget.OBJECT_BYTES + name.length() + (long) LOOKUP_BYTES * values.size());
+            properties.putIfAbsent(name, new ArrayList<>(values));
+        });
     }
 
     Set<String> listNames() {
@@ -59,7 +81,7 @@ final class Thing {
 
     /** Returns the first thing of these properties, or an empty one. */
     Thing getThing(String... names) {
-        return listThings(names).stream().findFirst().orElse(NONE);
+        return listThings(names).stream().findFirst().orElseGet(() -> new Thing(budget));
     }
 
     /** Returns the first text of these properties, or an empty one. A thing stands for its value or name. */
@@ -85,13 +107,21 @@ final class Thing {
 
     /** Lists the texts and things of these properties. */
     List<Object> listValues(String... names) {
-        return Stream.of(names)
-                .flatMap(name -> properties.getOrDefault(name.toLowerCase(Locale.ROOT), List.of()).stream())
-                .toList();
+        List<Object> values = new ArrayList<>();
+        for (String name : names) {
+            values.addAll(properties.getOrDefault(name.toLowerCase(Locale.ROOT), List.of()));
+        }
+        budget.spend(LOOKUP_BYTES);
+        values.forEach(value -> budget.spend(LOOKUP_BYTES + READING_COST * measure(value)));
+        return values;
     }
 
-    private static Thing createNamed(Object name) {
-        var thing = new Thing();
+    private static long measure(Object value) {
+        return value instanceof String text ? text.length() : 0;
+    }
+
+    private Thing createNamed(Object name) {
+        var thing = new Thing(budget);
         thing.add("name", name);
         return thing;
     }

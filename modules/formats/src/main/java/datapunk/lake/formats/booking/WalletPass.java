@@ -36,13 +36,14 @@ final class WalletPass {
 
     private final Thing json;
     private final Thing style;
-    private final Thing semantics = new Thing();
+    private final Thing semantics;
     private final Map<String, String> translations;
     private final Optional<Instant> made;
     private final List<Thing> barcodes;
 
     WalletPass(Thing json, Map<String, String> translations, Optional<Instant> made) {
         this.json = json;
+        this.semantics = new Thing(json.getBudget());
         this.translations = translations;
         this.made = made;
         this.style = json.getThing("boardingPass", "eventTicket", "generic", "storeCard", "coupon");
@@ -86,7 +87,7 @@ final class WalletPass {
                 || (!isRide && !has("eventTicket") && findStart().isEmpty())) {
             return Optional.empty();
         }
-        var booking = new Booking(Optional.of(findType()));
+        var booking = new Booking(Optional.of(findType()), json.getBudget());
         booking.pass = computeKey();
         booking.leg = "pass";
         booking.seller = read(json, "organizationName");
@@ -237,7 +238,9 @@ final class WalletPass {
     /** Returns the first of these properties in its translation, unless it repeats a barcode. */
     private String read(Thing thing, String... names) {
         String key = thing.getText(names);
-        String text = PlainText.clean(translations.getOrDefault(key, key));
+        String translated = translations.getOrDefault(key, key);
+        json.getBudget().spend((long) Thing.READING_COST * translated.length());
+        String text = PlainText.clean(translated);
         String plain = PlainText.normalize(text);
         boolean hasBarcode = barcodes.stream()
                 .map(barcode -> PlainText.normalize(barcode.getText("message")))

@@ -1,8 +1,11 @@
 package datapunk.lake.formats.calendar;
 
 import datapunk.lake.formats.AttributesBuilder;
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.calendar.CalendarZones.Moment;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.text.HtmlText;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
@@ -43,7 +46,15 @@ final class CalendarItems {
 
     /** Sends the item of a component. @param calendar what the calendar says of itself */
     void add(Component component, Component calendar, CalendarZones zones) {
-        zones.at(place(component));
+        try {
+            add(component, calendar, zones, new ItemBudget());
+        } catch (LimitException e) {
+            OversizedItems.reject(sink, e, component.position(), component.fragment());
+        }
+    }
+
+    private void add(Component component, Component calendar, CalendarZones zones, ItemBudget budget) {
+        zones.at(place(component), budget);
         component
                 .first("DTSTAMP")
                 .filter(stamp -> stamp.value().endsWith("Z"))
@@ -59,18 +70,19 @@ final class CalendarItems {
             if (component.isCut()) {
                 sink.reject("component-too-long", "", component.position(), component.fragment());
             }
-            sink.record(item(component, calendar, zones, start));
+            sink.record(item(component, calendar, zones, start, body(component, budget)));
         }
     }
 
-    private ItemRecord item(Component component, Component calendar, CalendarZones zones, Optional<Moment> start) {
+    private ItemRecord item(
+            Component component, Component calendar, CalendarZones zones, Optional<Moment> start, String body) {
         ObservationKind kind = switch (component.name()) {
             case "VTODO" -> ObservationKind.TASK;
             case "VJOURNAL" -> ObservationKind.NOTE;
             default -> ObservationKind.EVENT;
         };
         String title = component.text("SUMMARY");
-        String body = body(component);
+
         Span span = start.map(s -> span(component, zones, s)).orElse(Span.TIMELESS);
         String replaced = times(component, "RECURRENCE-ID", zones);
         String uid = component.text("UID");
@@ -89,10 +101,11 @@ final class CalendarItems {
     }
 
     /** The place, and then what is described. */
-    private static String body(Component component) {
+    private static String body(Component component, ItemBudget budget) {
         String description = component.text("DESCRIPTION");
         if (HtmlText.isLikely(description)) {
-            description = HtmlText.of(description, LONGEST_TEXT);
+            description = HtmlText.of(description, LONGEST_TEXT, budget);
+            budget.check();
         }
         String place = component.text("LOCATION");
         return place.isEmpty() || description.isEmpty() ? place + description : place + "\n" + description;

@@ -22,6 +22,9 @@ public final class CalendarWalk {
 
     private static final Set<String> COUNTED =
             Set.of("VCALENDAR", "VEVENT", "VTODO", "VJOURNAL", "VFREEBUSY", "VTIMEZONE", "VALARM");
+    private static final Set<String> OF_CALENDAR = Set.of("METHOD", "NAME", "X-WR-CALNAME", "X-WR-TIMEZONE");
+    private static final int LONGEST_OF_CALENDAR = 1000;
+
     /** Most components within each other; real ones have three. */
     private static final int DEEPEST = 10;
 
@@ -74,7 +77,19 @@ public final class CalendarWalk {
             sink.count("RRULE");
         }
         Component current = open.peek();
-        (current == null ? calendar : current).add(property);
+        if (current != null) {
+            current.add(property);
+        } else if (isForItems(property)) {
+            calendar.add(property);
+        }
+    }
+
+    /** Each item repeats these, so they must be few and short. */
+    private boolean isForItems(Property property) {
+        return OF_CALENDAR.contains(property.name())
+                && property.value().length() <= LONGEST_OF_CALENDAR
+                && !property.value().isBlank()
+                && calendar.first(property.name()).isEmpty();
     }
 
     private void begin(String name, long position) {

@@ -2,6 +2,7 @@ package datapunk.lake.formats.calendar;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
@@ -25,7 +26,9 @@ final class CalendarZones {
     private final Map<String, Optional<ZoneId>> named = new HashMap<>();
     private final ZonelessTimes times;
     private final Sink sink;
+    private final ItemBudget definitionBudget = new ItemBudget();
     private Optional<Shape> place = Optional.empty();
+    private ItemBudget budget = new ItemBudget();
 
     CalendarZones(ReadOptions options, Sink sink) {
         this.times = new ZonelessTimes(options, sink);
@@ -37,9 +40,10 @@ final class CalendarZones {
         return place;
     }
 
-    /** Sets the position of the component whose times are read next. It decides the zone of those that have none. */
-    void at(Optional<Shape> position) {
+    /** Begins the component whose times are read next. Its position decides the zone of those that have none. */
+    void at(Optional<Shape> position, ItemBudget itemBudget) {
         place = position;
+        budget = itemBudget;
     }
 
     /**
@@ -65,8 +69,10 @@ final class CalendarZones {
     /** Adds a zone that the calendar describes. */
     void add(Component described) {
         var zone = new ZoneDefinition(described);
-        if (zone.isUsable() && defined.size() < MOST) {
-            defined.put(described.text("TZID"), zone);
+        String name = described.text("TZID");
+        long bytes = (long) Character.BYTES * name.length() + (long) ItemBudget.OBJECT_BYTES * zone.countOnsets();
+        if (zone.isUsable() && defined.size() < MOST && definitionBudget.trySpend(bytes)) {
+            defined.put(name, zone);
         }
     }
 
@@ -77,6 +83,7 @@ final class CalendarZones {
 
     /** One of the times in a property with several ones. */
     Optional<Moment> moment(Property property, String text) {
+        budget.spend(ItemBudget.OBJECT_BYTES + property.parameter("TZID").length());
         return CalendarTime.parse(text).map(time -> moment(time, property.parameter("TZID")));
     }
 
@@ -90,8 +97,9 @@ final class CalendarZones {
         }
         ZoneDefinition definition = defined.get(zone);
         if (definition != null) {
+            budget.spend(2L * definition.countOnsets());
             ZoneOffset offset = ZoneOffset.ofTotalSeconds(definition.offset(local));
-            return new Moment(millis(local, offset), time, Optional.of(definition.name(local)));
+            return new Moment(millis(local, offset), time, Optional.of(definition.name(local, budget)));
         }
         Optional<ZoneId> known = (zone.isEmpty() ? Optional.<ZoneId>empty() : find(zone)).or(() -> times.zoneOf(place));
         return new Moment(
@@ -102,7 +110,7 @@ final class CalendarZones {
     }
 
     private Optional<ZoneId> find(String name) {
-        if (named.size() >= MOST) {
+        if (named.size() >= MOST || name.length() > LONGEST_NAME) {
             named.clear();
         }
         return named.computeIfAbsent(name, _ -> ZoneNames.find(name).or(() -> findByDisplayName(name)));

@@ -1,9 +1,9 @@
 package datapunk.lake.formats.calendar;
 
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.temporal.TemporalAdjusters;
 import java.util.HashMap;
 import java.util.List;
@@ -71,17 +71,17 @@ record YearlyOnset(LocalDateTime first, LocalDateTime last, int month, int week,
     }
 
     private LocalDateTime in(int year) {
-        try {
-            LocalDate date = LocalDate.of(year, month, week == 0 ? day : 1);
-            if (weekday.isPresent()) {
-                date = date.with(
-                        week == 0
-                                ? TemporalAdjusters.nextOrSame(weekday.get())
-                                : TemporalAdjusters.dayOfWeekInMonth(week, weekday.get()));
-            }
-            return date.atTime(first.toLocalTime());
-        } catch (DateTimeException _) {
+        int dayOfMonth = week == 0 ? day : 1;
+        if (month < 1 || month > 12 || !YearMonth.of(year, month).isValidDay(dayOfMonth)) {
             return LocalDateTime.MAX;
         }
+        LocalDate date = LocalDate.of(year, month, dayOfMonth);
+        if (weekday.isPresent()) {
+            date = date.with(
+                    week == 0
+                            ? TemporalAdjusters.nextOrSame(weekday.get())
+                            : TemporalAdjusters.dayOfWeekInMonth(week, weekday.get()));
+        }
+        return date.atTime(first.toLocalTime());
     }
 }

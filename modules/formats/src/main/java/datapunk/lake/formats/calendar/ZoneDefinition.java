@@ -1,5 +1,6 @@
 package datapunk.lake.formats.calendar;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import java.time.DateTimeException;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A time zone that a calendar describes itself ({@code VTIMEZONE}). What it says holds, even if its name is that of
@@ -19,6 +21,9 @@ import java.util.Optional;
 final class ZoneDefinition {
     /** Most descriptions of one zone that are used; real ones have up to about fifty. */
     private static final int MOST = 200;
+
+    /** How many listed onsets take as long to go through as one yearly rule. */
+    private static final int RULE_ONSETS = 16;
 
     /** A time of the year with an offset of its own. Offsets from UTC in seconds, times are local. */
     private record Observance(int from, int to, List<LocalDateTime> onsets, Optional<YearlyOnset> yearly) {
@@ -85,6 +90,13 @@ final class ZoneDefinition {
         }
     }
 
+    /** Returns how many onsets it holds, and goes through for each offset. A yearly rule counts as several. */
+    int countOnsets() {
+        return observances.stream()
+                .mapToInt(one -> one.onsets().size() + (one.yearly().isPresent() ? RULE_ONSETS : 0))
+                .sum();
+    }
+
     /** Whether it says anything. */
     boolean isUsable() {
         return !observances.isEmpty();
@@ -105,29 +117,24 @@ final class ZoneDefinition {
     }
 
     /** A known zone with the same offsets in the year of this time; else its offset at this time. */
-    ZoneId name(LocalDateTime time) {
+    ZoneId name(LocalDateTime time, ItemBudget budget) {
         Optional<ZoneId> known = names.size() < MOST
-                ? names.computeIfAbsent(time.getYear(), this::find)
+                ? names.computeIfAbsent(time.getYear(), year -> find(year, budget))
                 : names.getOrDefault(time.getYear(), Optional.empty());
         return known.orElseGet(() -> ZoneOffset.ofTotalSeconds(offset(time)));
     }
 
-    private Optional<ZoneId> find(int year) {
-        return candidates.stream()
-                .filter(zone -> isLike(zone, year))
-                .findFirst()
-                .or(() -> ZoneNames.findAny(zone -> isLike(zone, year)));
-    }
-
-    private boolean isLike(ZoneId zone, int year) {
+    private Optional<ZoneId> find(int year, ItemBudget budget) {
+        Map<LocalDateTime, Integer> offsets = new HashMap<>();
         for (int month = 1; month <= 12; month++) {
             for (int day = 1; day <= 22; day += 7) {
                 LocalDateTime noon = LocalDateTime.of(year, month, day, 12, 0);
-                if (zone.getRules().getOffset(noon).getTotalSeconds() != offset(noon)) {
-                    return false;
-                }
+                offsets.put(noon, offset(noon));
             }
         }
-        return true;
+        budget.spend((long) offsets.size() * countOnsets());
+        Predicate<ZoneId> isLike = zone -> offsets.entrySet().stream()
+                .allMatch(noon -> zone.getRules().getOffset(noon.getKey()).getTotalSeconds() == noon.getValue());
+        return candidates.stream().filter(isLike).findFirst().or(() -> ZoneNames.findAny(isLike));
     }
 }

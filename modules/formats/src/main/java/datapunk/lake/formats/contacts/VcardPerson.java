@@ -1,6 +1,7 @@
 package datapunk.lake.formats.contacts;
 
 import datapunk.lake.formats.AttributesBuilder;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.RepeatedKeys;
@@ -23,12 +24,21 @@ final class VcardPerson {
     /** Types that say nothing to a person. */
     private static final Set<String> TECHNICAL = Set.of("internet", "pref", "voice", "x-internet", "other");
 
+    /** What a character of a label costs the budget. Each property of its group repeats it, in the text and in JSON. */
+    private static final int LABEL_COST = 32;
+
     private final RepeatedKeys keys = new RepeatedKeys();
     private final RepeatedKeys uids = new RepeatedKeys();
 
     /** The contact of the file's next card. */
     ItemRecord item(Component card) {
         Map<String, String> labels = labels(card);
+        var budget = new ItemBudget();
+        for (Property property : card.properties()) {
+            budget.spend((long) LABEL_COST
+                    * labels.getOrDefault(property.group(), "").length());
+            budget.spendOnParts(property.value(), ',');
+        }
         var person = new Person(name(card));
         addNames(card, person);
         for (Property phone : card.all("TEL")) {
@@ -108,7 +118,7 @@ final class VcardPerson {
         var labels = new HashMap<String, String>();
         for (Property label : card.all("X-ABLABEL")) {
             String text = label.text();
-            boolean marked = text.startsWith("_$!<") && text.endsWith(">!$_");
+            boolean marked = text.length() >= 8 && text.startsWith("_$!<") && text.endsWith(">!$_");
             labels.put(label.group(), marked ? text.substring(4, text.length() - 4) : text);
         }
         return labels;

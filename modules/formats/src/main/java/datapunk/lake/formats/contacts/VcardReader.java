@@ -4,8 +4,10 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
@@ -143,7 +145,15 @@ public final class VcardReader implements FormatReader {
             sink.count("groups_left_out");
             sink.assumed("Cards of contact groups were left out, because they are not people.");
         } else {
-            sink.readPart(card.position(), () -> sink.record(people.item(card)), card::fragment);
+sink.readPart(card.position(), () -> addPerson(card, people, sink), card::fragment);
+        }
+    }
+
+    private static void addPerson(Component card, VcardPerson people, Sink sink) {
+        try {
+            sink.record(people.item(card));
+        } catch (LimitException e) {
+            OversizedItems.reject(sink, e, card.position(), card.fragment());
         }
     }
 

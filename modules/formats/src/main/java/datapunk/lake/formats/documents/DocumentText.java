@@ -4,6 +4,8 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.UnreadContent;
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
 import datapunk.lake.formats.csv.CsvHead;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.text.BoundedHtml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +35,9 @@ public record DocumentText(String type, String text, boolean isSecret) {
 
     /** Web pages have more markup than text. */
     private static final int PAGE_BYTES = 2 << 20;
+
+    /** How far the parser looks for the encoding of a page. */
+    private static final int CHARSET_BYTES = 5 << 10;
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
@@ -72,7 +77,11 @@ public record DocumentText(String type, String text, boolean isSecret) {
     /** Latin-1 keeps the bytes as they are, so that the parser can still detect their encoding. */
     private static String readPage(byte[] bytes) throws IOException {
         String markup = PasswordMarkup.remove(new String(bytes, StandardCharsets.ISO_8859_1));
-        return Jsoup.parse(new ByteArrayInputStream(markup.getBytes(StandardCharsets.ISO_8859_1)), null, "")
+        byte[] page = markup.getBytes(StandardCharsets.ISO_8859_1);
+        Charset charset = Jsoup.parse(new ByteArrayInputStream(page, 0, Math.min(page.length, CHARSET_BYTES)), null, "")
+                .charset();
+        String html = new String(page, charset);
+        return BoundedHtml.parse(html.startsWith("\uFEFF") ? html.substring(1) : html, new ItemBudget())
                 .text();
     }
 

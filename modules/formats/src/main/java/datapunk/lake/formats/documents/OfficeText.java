@@ -1,5 +1,6 @@
 package datapunk.lake.formats.documents;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,9 @@ import org.jsoup.parser.Parser;
 final class OfficeText {
     private static final int PART_BYTES = 8 << 20;
     private static final int MOST_PARTS = 1000;
+    /** What a byte of XML costs the budget. */
+    private static final int PARSING_COST = 4;
+
     private static final Map<String, String> MICROSOFT = Map.of(
             "word/", "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             "xl/", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -32,15 +36,18 @@ final class OfficeText {
         var zip = new ZipInputStream(in, StandardCharsets.UTF_8);
         try {
             int parts = 0;
+            var budget = new ItemBudget();
             for (ZipEntry part = zip.getNextEntry(); part != null; part = zip.getNextEntry()) {
                 String name = part.getName();
                 if (name.equals("mimetype")) {
                     type = new String(zip.readNBytes(100), StandardCharsets.US_ASCII).strip();
                 } else if (isText(name)) {
                     type = MICROSOFT.getOrDefault(name.substring(0, name.indexOf('/') + 1), type);
-                    add(PasswordMarkup.remove(new String(zip.readNBytes(PART_BYTES), StandardCharsets.UTF_8)), text);
+                    byte[] xml = zip.readNBytes(PART_BYTES);
+                    budget.trySpend((long) PARSING_COST * xml.length);
+                    add(PasswordMarkup.remove(new String(xml, StandardCharsets.UTF_8)), text);
                 }
-                if (text.length() >= DocumentText.LONGEST || ++parts == MOST_PARTS) {
+                if (text.length() >= DocumentText.LONGEST || ++parts == MOST_PARTS || budget.isExceeded()) {
                     break;
                 }
             }

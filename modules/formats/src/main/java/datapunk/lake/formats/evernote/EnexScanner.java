@@ -5,7 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jsoup.parser.Parser;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,12 @@ final class EnexScanner {
     private static final int MAX_VALUE = 1 << 16;
     private static final int BUFFER = 1 << 16;
     private static final String CDATA = "<![CDATA[";
+
+    /** The end of an element and the tag after it, as only the file's own structure has them. ENML has no such elements. */
+    private static final Pattern BOUNDARY = Pattern.compile("</[\\w-]++>\\s*+<(?:/?(?:note|en-export|resource|task"
+            + "|(?:note|resource)-attributes)|content|created|updated|tag|application-data|alternate-data)[ />]");
+
+    private static final int MAX_BOUNDARY = 256;
     private static final int[] BASE64 = new int[256];
 
     static {
@@ -37,6 +45,8 @@ final class EnexScanner {
     private int limit;
     private long consumed;
     private boolean isCut;
+    private boolean hasUnclosedSection;
+    private String endTag = "</note>";
 
     /**
      * A tag.
@@ -94,6 +104,7 @@ final class EnexScanner {
         boolean isEmpty = written.charAt(written.length() - 1) == '/';
         String[] parts =
                 written.substring(0, written.length() - (isEmpty ? 1 : 0)).split(" ", 2);
+        endTag = "</" + parts[0] + ">";
         return new Tag(parts[0], parts.length > 1 ? parts[1] : "", isEmpty, position);
     }
 
@@ -112,8 +123,25 @@ final class EnexScanner {
         return isCut;
     }
 
+    /** Whether any CDATA or comment so far lacked its end. */
+    boolean hasUnclosedSection() {
+        return hasUnclosedSection;
+    }
+
+    /** Whether the element or the note around an open CDATA or comment ends here. That would swallow the next notes. */
+    private boolean isAtEndOfUnclosed() throws IOException {
+        if (!isAt(endTag) && !isAt("</note>")) {
+            return false;
+        }
+        fill(MAX_BOUNDARY);
+        String ahead = new String(buffer, at, Math.min(limit - at, MAX_BOUNDARY), StandardCharsets.ISO_8859_1);
+        boolean isEnd = BOUNDARY.matcher(ahead).lookingAt();
+        hasUnclosedSection |= isEnd;
+        return isEnd;
+    }
+
     /** Reads up to an end tag, or up to any tag if that is empty. */
-    private String readText(String endTag, int maxBytes) throws IOException {
+    private String readText(String stopTag, int maxBytes) throws IOException {
         var text = new StringBuilder();
         var part = new ByteArrayOutputStream();
         boolean isInCdata = false;
@@ -124,7 +152,10 @@ final class EnexScanner {
             if (isInCdata ? next == ']' && take("]]>") : next == '<' && take(CDATA)) {
                 text.append(decode(part, isInCdata));
                 isInCdata = !isInCdata;
-            } else if (!isInCdata && next == '<' && (endTag.isEmpty() ? isAtTag() : isAt(endTag) || isAt("</note>"))) {
+            } else if (next == '<'
+                    && (isInCdata
+                            ? isAtEndOfUnclosed()
+                            : stopTag.isEmpty() ? isAtTag() : isAt(stopTag) || isAt("</note>"))) {
                 break;
             } else {
                 int from = at++;
@@ -200,7 +231,7 @@ final class EnexScanner {
     }
 
     private void skipPast(String end) throws IOException {
-        while (peek() != END && !take(end)) {
+        while (peek() != END && !take(end) && !isAtEndOfUnclosed()) {
             at++;
         }
     }

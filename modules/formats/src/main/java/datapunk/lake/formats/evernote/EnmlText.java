@@ -1,21 +1,24 @@
 package datapunk.lake.formats.evernote;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
+import datapunk.lake.formats.text.BoundedHtml;
 import datapunk.lake.formats.text.HtmlText;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 
 /** Turns the content of a note, which is XHTML with a few elements of Evernote's own, into plain text. */
 final class EnmlText {
-    /** Each tag becomes a node in memory. */
-    private static final int MAX_TAGS = 200_000;
 
     private EnmlText() {}
 
     /** Returns the text, and adds its links to the note. Checkboxes are written as {@code [x]} and {@code [ ]}. */
-    static String convert(String markup, NoteBuilder note, Sink sink) {
-        Element body = Jsoup.parse(limitTags(repairNesting(markup), note)).body();
+    static String convert(String markup, NoteBuilder note, Sink sink, ItemBudget budget) {
+        Element body = BoundedHtml.parse(repairNesting(markup), budget).body();
+        if (budget.isExceeded()) {
+            note.markCut(ItemBudget.describeLimit());
+        }
+        String lastAddress = "";
         for (Element element : body.getAllElements()) {
             String style = element.attr("style").replace(" ", "");
             if (element.nameIs("en-crypt")) {
@@ -24,7 +27,10 @@ final class EnmlText {
             } else if (element.nameIs("en-todo")) {
                 element.prependText(toCheckbox(element.attr("checked").equals("true")));
             } else if (element.nameIs("a")) {
-                note.addLink(element.attr("href"));
+                // A link that is left open is copied into each block after it.
+                String address = element.attr("href");
+                note.addLink(address.equals(lastAddress) ? "" : address);
+                lastAddress = address;
             } else if (style.contains("--en-checked:")) {
                 // The text of a list item is in a block, which would start a new line.
                 Element line = element.firstElementChild();
@@ -43,17 +49,6 @@ final class EnmlText {
         return markup.stripTrailing().endsWith("]]>")
                 ? markup.replace("<![CDATA[", "").replace("]]>", "")
                 : markup;
-    }
-
-    private static String limitTags(String markup, NoteBuilder note) {
-        int tags = 0;
-        for (int at = markup.indexOf('<'); at >= 0; at = markup.indexOf('<', at + 1)) {
-            if (++tags > MAX_TAGS) {
-                note.markCut();
-                return markup.substring(0, at);
-            }
-        }
-        return markup;
     }
 
     static String toCheckbox(boolean isChecked) {

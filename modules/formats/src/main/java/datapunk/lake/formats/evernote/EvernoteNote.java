@@ -4,6 +4,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
 import datapunk.lake.formats.chat.Links;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
@@ -39,6 +40,7 @@ final class EvernoteNote {
     private final NoteBuilder parts = new NoteBuilder();
     private final Map<String, String> values = new TreeMap<>();
     private final StringBuilder tasks = new StringBuilder();
+    private final ItemBudget budget = new ItemBudget();
     private final long position;
     private final Sink sink;
     private String text = "";
@@ -61,7 +63,7 @@ final class EvernoteNote {
                 EnmlText.reportEncrypted(sink);
                 return;
             }
-            text = EnmlText.convert(markup, parts, sink);
+            text = EnmlText.convert(markup, parts, sink, budget);
         } else if (tag.is("tag")) {
             sink.count("tags");
             parts.addTag(scanner.readValue(tag));

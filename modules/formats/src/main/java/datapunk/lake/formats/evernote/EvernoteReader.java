@@ -41,6 +41,12 @@ public final class EvernoteReader implements ContainerReader {
         return false;
     }
 
+    /** Version 2 ends unclosed CDATA with its note. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
         return XmlRoot.of(head).name().equals("en-export") ? CERTAIN : 0;

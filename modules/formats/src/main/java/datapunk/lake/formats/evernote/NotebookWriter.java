@@ -40,6 +40,9 @@ final class NotebookWriter {
             }
             tag = tag.is("note") && !tag.isEmpty() ? writeNote(tag.position()) : scanner.nextTag();
         }
+        if (scanner.hasUnclosedSection()) {
+            sink.assumed("Some notes have markup that is not closed, and were read as far as possible.");
+        }
         if (!isComplete) {
             sink.partial("The file is truncated at byte " + scanner.getOffset()
                     + ". The notes before it were kept. Export it again to get the rest.");

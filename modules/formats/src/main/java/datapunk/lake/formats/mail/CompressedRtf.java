@@ -1,8 +1,8 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -17,6 +17,13 @@ public final class CompressedRtf {
     private static final int HEADER_BYTES = 16;
     private static final int UNCOMPRESSED = 0x414c454d;
     private static final int RING_BYTES = 4096;
+
+    /** What a byte of text costs the budget, because the parser of RTF copies it several times. */
+    private static final int TEXT_COST = 4;
+
+    /** The same for a byte that begins a command or a group, each of which becomes an object. */
+    private static final int COMMAND_COST = 48;
+
     private static final byte[] RING_START = ("{\\rtf1\\ansi\\mac\\deff0\\deftab720{\\fonttbl;}{\\f0\\fnil \\froman"
                     + " \\fswiss \\fmodern \\fscript \\fdecor MS Sans SerifSymbolArialTimes New RomanCourier"
                     + "{\\colortbl\\red0\\green0\\blue0\r\n\\par \\pard\\plain\\f0\\fs20\\b\\i\\u\\tab\\tx")
@@ -26,23 +33,31 @@ public final class CompressedRtf {
     private final ByteArrayOutputStream expanded = new ByteArrayOutputStream();
     private int next = RING_START.length;
 
-    private CompressedRtf() {}
+    private final ItemBudget budget;
 
-    /** Returns as much as can be read, which is less than nine times the input. */
-    public static byte[] expand(byte[] packed) {
+    private CompressedRtf(ItemBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Returns as much as can be read, or only its beginning if the budget is exceeded afterwards. */
+    public static byte[] expand(byte[] packed, ItemBudget budget) {
         if (packed.length < HEADER_BYTES) {
             return new byte[0];
         }
-        if (ByteBuffer.wrap(packed).order(ByteOrder.LITTLE_ENDIAN).getInt(8) == UNCOMPRESSED) {
-            return Arrays.copyOfRange(packed, HEADER_BYTES, packed.length);
+        var rtf = new CompressedRtf(budget);
+        ByteBuffer in = ByteBuffer.wrap(packed).position(HEADER_BYTES);
+        if (Integer.reverseBytes(in.getInt(8)) == UNCOMPRESSED) {
+            while (in.hasRemaining() && !budget.isExceeded()) {
+                rtf.write(in.get());
+            }
+        } else {
+            rtf.readTokens(in);
         }
-        var rtf = new CompressedRtf();
-        rtf.readTokens(ByteBuffer.wrap(packed).position(HEADER_BYTES));
         return rtf.expanded.toByteArray();
     }
 
     private void readTokens(ByteBuffer in) {
-        while (in.hasRemaining()) {
+        while (in.hasRemaining() && !budget.isExceeded()) {
             int control = in.get();
             for (int bit = 0; bit < Byte.SIZE && in.hasRemaining(); bit++) {
                 if (((control >> bit) & 1) == 0) {
@@ -67,6 +82,7 @@ public final class CompressedRtf {
     }
 
     private void write(byte value) {
+        budget.trySpend(value == '\\' || value == '{' || value == '}' || value == '\t' ? COMMAND_COST : TEXT_COST);
         expanded.write(value);
         ring[next] = value;
         next = (next + 1) % RING_BYTES;

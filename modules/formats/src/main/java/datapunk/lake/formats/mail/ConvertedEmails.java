@@ -2,6 +2,7 @@ package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.OptionalLong;
@@ -19,8 +20,8 @@ public final class ConvertedEmails {
     }
 
     /** Adds the item of an email that was found at this byte offset. */
-    public void add(InputStream email, long position) throws IOException {
-        mails.add(mails.read(new MailLines(email, false, position)), OptionalLong.empty());
+    public void add(InputStream email, long position, ItemBudget budget) throws IOException {
+        mails.add(mails.read(new MailLines(email, false, position), budget), OptionalLong.empty());
     }
 
     /** Whether the value of a {@code Date} header states a time with its zone. */

@@ -33,7 +33,8 @@ final class EncodedWords {
             boolean valid = encoding > 0 && encoding + 1 < header.length() && header.charAt(encoding + 1) == '?';
             int end = valid ? header.indexOf("?=", encoding + 2) : -1;
             if (end < 0) {
-                word = header.indexOf("=?", word + 2);
+                // If this word has no end, no later one has.
+                word = valid ? -1 : header.indexOf("=?", word + 2);
                 continue;
             }
             String between = header.substring(plain, word);

@@ -72,7 +72,17 @@ final class MailLines {
         return lineStart
                 && followsEmptyLine
                 && MailStart.isHeader(latin1(MailStart.LONGEST_NAME))
-                && MailStart.isSentMail(latin1(LONGEST));
+                && MailStart.isSentMail(latin1(measureParagraph()));
+    }
+
+    /** Returns how many bytes there are from this line to the next empty one, but at most {@link #LONGEST}. */
+    private int measureParagraph() {
+        int end = Math.min(filled, from + LONGEST);
+        int at = from + 1;
+        while (at < end && (buffer[at - 1] != '\n' || (buffer[at] != '\n' && buffer[at] != CR))) {
+            at++;
+        }
+        return at - from;
     }
 
     private String latin1(int most) {

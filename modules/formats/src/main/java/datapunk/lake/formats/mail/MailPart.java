@@ -1,5 +1,8 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.booking.PassReader;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.text.HtmlText;
 import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.model.hash.Sha256;
@@ -7,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** One part of a message that is no container: a text, of which the beginning is kept, or a file, which is only measured. */
 final class MailPart {
@@ -18,6 +22,7 @@ final class MailPart {
     private final boolean isBase64;
     private final Sha256 sha256 = new Sha256();
     private int passRoom;
+    private boolean isPassCut;
     private long size;
     private int padding;
     private long start = -1;
@@ -45,11 +50,14 @@ final class MailPart {
         passRoom = isPass ? Math.max(room, 1) : 0;
     }
 
-    /** Returns its bytes if it is a Wallet pass. */
-    Optional<byte[]> findPass() {
-        return passRoom == 0
-                ? Optional.empty()
-                : Optional.of(TextDecoder.undo(headers.value("Content-Transfer-Encoding"), kept.toByteArray()));
+    /** If it is a Wallet pass, returns what decodes its bytes, or throws if they were too many to keep. */
+    Optional<Supplier<byte[]>> findPass() {
+        return passRoom == 0 ? Optional.empty() : Optional.of(this::decodePass);
+    }
+
+    private byte[] decodePass() {
+        LimitException.require(!isPassCut, PassReader.LIMIT);
+        return TextDecoder.undo(headers.value("Content-Transfer-Encoding"), kept.toByteArray());
     }
 
     /** Returns its HTML if that may have schema.org markup. */
@@ -66,7 +74,8 @@ final class MailPart {
         int length = lines.to() - lines.from();
         start = start < 0 ? lines.position() : start;
         end = lines.position() + length;
-        if (kept.size() < Math.max(most, passRoom)) {
+        isPassCut |= passRoom > 0 && kept.size() + length > passRoom;
+        if (kept.size() < most || (passRoom > 0 && !isPassCut)) {
             kept.write(lines.bytes(), lines.from(), length);
             if (lines.isLineEnded()) {
                 kept.write('\n');
@@ -163,8 +172,8 @@ final class MailPart {
     }
 
     /** What a person reads of it. @param most length from which on the rest may be left out, in characters */
-    String text(int most) {
+    String text(int most, ItemBudget budget) {
         String text = headers.decode(kept.toByteArray());
-        return isHtml() ? HtmlText.of(text, most) : text.strip();
+        return isHtml() ? HtmlText.of(text, most, budget) : text.strip();
     }
 }

@@ -3,6 +3,7 @@ package datapunk.lake.formats.mail;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.booking.EmailBookings;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.ItemRecord;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Passes on the mails of one content, and says what is wrong with it. */
 final class Mails {
@@ -30,7 +32,12 @@ final class Mails {
 
     /** Reads the mail that begins with the next line. */
     Message read(MailLines lines) throws IOException {
-        return Message.read(lines, decoder);
+        return read(lines, new ItemBudget());
+    }
+
+    /** The same for a mail that has already cost a part of its budget. */
+    Message read(MailLines lines, ItemBudget budget) throws IOException {
+        return Message.read(lines, decoder, budget);
     }
 
     /** Counts a mail that is not read, and returns its subject and sender unless its headers have been passed. */
@@ -45,7 +52,13 @@ final class Mails {
 
     /** Adds the next mail. @param separated when its separator says it was sent */
     void add(Message message, OptionalLong separated) {
-        addBookings(message, MessageItem.add(message, separated, times, keys, sink));
+        ItemRecord item = MessageItem.add(message, separated, times, keys, sink);
+        if (message.getBudget().isExceeded()) {
+            sink.count("emails_over_limit");
+            sink.assumed("Of some emails, only the beginning can be searched. "
+                    + ItemBudget.describeLimit().getMessage());
+        }
+        addBookings(message, item);
         found++;
         within += message.mailsWithin();
         if (message.isCut()) {
@@ -56,7 +69,7 @@ final class Mails {
 
     private void addBookings(Message message, ItemRecord item) {
         List<String> html = new ArrayList<>();
-        List<byte[]> passes = new ArrayList<>();
+        List<Supplier<byte[]>> passes = new ArrayList<>();
         for (MailPart part : message.parts()) {
             part.findMarkup().ifPresent(html::add);
             part.findPass().ifPresent(passes::add);
@@ -69,7 +82,8 @@ final class Mails {
                 .findFirst()
                 .orElse("");
         bookings.add(
-                new EmailBookings.Email(item, MailDate.of(headers.first("Date")).getOffset(), sender, html, passes));
+                new EmailBookings.Email(item, MailDate.of(headers.first("Date")).getOffset(), sender, html, passes),
+                message.getBudget());
     }
 
     /** To be called after the last mail. */

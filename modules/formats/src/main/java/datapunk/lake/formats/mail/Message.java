@@ -1,6 +1,7 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.booking.PassReader;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,8 +28,8 @@ final class Message {
     private static final int MOST_PACKED_FILES = 200;
     /** Most bytes of texts that are kept; HTML and its encoding take several bytes for each character. */
     private static final int MOST_BYTES = 1 << 20;
-    /** Most bytes of heap for the headers of all parts, roughly. */
-    private static final int MOST_HEADER_BYTES = 16 << 20;
+    /** What a character of a header costs the budget. Its encoded words are slow to decode. */
+    private static final int HEADER_COST = 32;
     /** Longest text of a message in characters. */
     static final int LONGEST_TEXT = 100_000;
 
@@ -42,6 +43,7 @@ final class Message {
 
     private final MailLines lines;
     private final TextDecoder decoder;
+    private final ItemBudget budget;
     private final long position;
     private final Headers headers;
     private final List<Container> containers = new ArrayList<>();
@@ -57,12 +59,13 @@ final class Message {
     /** The same for Wallet passes, as they are encoded. */
     private int passRoom = PassReader.MAX_BYTES;
 
-    private long headerBytes;
+    private @Nullable String text;
     private boolean tooComplex;
     private boolean ended = true;
     private int mailsWithin;
 
-    private Message(MailLines lines, TextDecoder decoder) throws IOException {
+    private Message(MailLines lines, TextDecoder decoder, ItemBudget budget) throws IOException {
+        this.budget = budget;
         this.decoder = decoder;
         this.lines = lines;
         this.position = lines.position();
@@ -70,8 +73,8 @@ final class Message {
     }
 
     /** Reads the message that begins with the next line. */
-    static Message read(MailLines lines, TextDecoder decoder) throws IOException {
-        var message = new Message(lines, decoder);
+    static Message read(MailLines lines, TextDecoder decoder, ItemBudget budget) throws IOException {
+        var message = new Message(lines, decoder, budget);
         message.readBody();
         for (MailPart part : message.parts) {
             String charset = part.isText() ? part.headers().charset() : "";
@@ -130,7 +133,7 @@ final class Message {
         var bytes = new Base64InputStream(new PartContent(wrapper));
         TnefReader reader = TnefReader.read(bytes, wrapper, decoder, MOST_PACKED_FILES - packedFiles.size());
         packedFiles.addAll(reader.listFiles());
-        packedBody = packedBody.or(reader::findBody);
+        packedBody = packedBody.or(() -> reader.findBody(budget));
     }
 
     /** The encoded content of a part from the current line on, without line breaks. */
@@ -172,9 +175,11 @@ final class Message {
     /** Begins a part with these headers. @return null when it is a container or one too many */
     private @Nullable MailPart begin(Headers partHeaders, int within) {
         for (Headers.Header header : partHeaders == headers ? List.<Headers.Header>of() : partHeaders.all()) {
-            headerBytes += 100 + header.name().length() + header.value().length();
+            budget.trySpend(ItemBudget.OBJECT_BYTES
+                    + header.name().length()
+                    + (long) HEADER_COST * header.value().length());
         }
-        if (parts.size() >= MOST_PARTS || headerBytes > MOST_HEADER_BYTES) {
+        if (parts.size() >= MOST_PARTS || (budget.isExceeded() && partHeaders != headers)) {
             tooComplex = true;
             return null;
         }
@@ -249,6 +254,11 @@ final class Message {
         return position;
     }
 
+    /** What is left for reading more of it. */
+    ItemBudget getBudget() {
+        return budget;
+    }
+
     /** Its headers. */
     Headers headers() {
         return headers;
@@ -266,10 +276,17 @@ final class Message {
 
     /** What a person reads: of alternatives the plain text, or else the HTML. */
     String text() {
+        if (text == null) {
+            text = joinTexts();
+        }
+        return text;
+    }
+
+    private String joinTexts() {
         Set<Integer> plain = new HashSet<>();
         List<String> texts = new ArrayList<>();
         for (MailPart part : parts) {
-            String text = part.isText() && !part.isHtml() ? part.text(LONGEST_TEXT) : "";
+            String text = part.isText() && !part.isHtml() ? part.text(LONGEST_TEXT, budget) : "";
             texts.add(text);
             if (!text.isEmpty()) {
                 plain.add(part.alternatives());
@@ -279,7 +296,7 @@ final class Message {
         for (int i = 0; i < parts.size() && all.length() < LONGEST_TEXT; i++) {
             MailPart part = parts.get(i);
             boolean shown = part.alternatives() == 0 || !plain.contains(part.alternatives());
-            String text = part.isText() && part.isHtml() && shown ? part.text(LONGEST_TEXT) : texts.get(i);
+            String text = part.isText() && part.isHtml() && shown ? part.text(LONGEST_TEXT, budget) : texts.get(i);
             all.append(all.isEmpty() || text.isEmpty() ? "" : "\n\n").append(text);
         }
         return all.length() <= LONGEST_TEXT ? all.toString() : all.substring(0, LONGEST_TEXT);

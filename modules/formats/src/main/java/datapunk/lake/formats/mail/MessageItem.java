@@ -101,8 +101,11 @@ final class MessageItem {
     static boolean isSpam(Headers headers) {
         return headers.all().stream()
                 .filter(header -> header.name().equalsIgnoreCase(GMAIL_LABELS))
-                .anyMatch(header ->
-                        List.of(headers.text(header).split("\\s*,\\s*")).contains("Spam"));
+                .anyMatch(header -> splitLabels(headers.text(header)).contains("Spam"));
+    }
+
+    private static List<String> splitLabels(String text) {
+        return List.of(text.split("(?:(?<!\\s)\\s++)?,\\s*+"));
     }
 
     /**
@@ -156,7 +159,7 @@ final class MessageItem {
                 List<String> all = values.computeIfAbsent(name, _ -> new ArrayList<>());
                 String text = message.headers().text(header);
                 if (name.equalsIgnoreCase(GMAIL_LABELS)) {
-                    all.addAll(List.of(text.split("\\s*,\\s*")));
+                    all.addAll(splitLabels(text));
                 } else {
                     all.add(cut(text));
                 }

@@ -2,6 +2,7 @@ package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.SilentSink;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ public final class MimeMessage {
             var file = new Emlx(in);
             var lines = new MailLines(file.message(), false, file.offset());
             for (boolean first = true, more = true; more; first = false) {
-                var found = new MimeMessage(bytes, Message.read(lines, DECODER), lines.end());
+                var found = new MimeMessage(bytes, Message.read(lines, DECODER, new ItemBudget()), lines.end());
                 Headers headers = found.message.headers();
                 more = lines.nextMessage();
                 if ((first && !more)

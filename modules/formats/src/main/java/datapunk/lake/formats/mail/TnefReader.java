@@ -1,5 +1,6 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.mail.TnefInput.DamageException;
 import datapunk.lake.formats.text.HtmlText;
 import datapunk.lake.formats.text.TextDecoder;
@@ -100,14 +101,14 @@ final class TnefReader {
     }
 
     /** Returns the text of the email as a file that can be searched. */
-    Optional<PackedFile> findBody() {
+    Optional<PackedFile> findBody(ItemBudget budget) {
         String plain = email.findFirst(BODY);
-        String text = plain.isEmpty() ? HtmlText.of(email.findFirst(HTML_BODY), Message.LONGEST_TEXT) : plain;
+        String text = plain.isEmpty() ? HtmlText.of(email.findFirst(HTML_BODY), Message.LONGEST_TEXT, budget) : plain;
         if (!text.isBlank()) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             return Optional.of(PackedFile.ofBytes(wrapper, "message.txt", "text/plain", bytes));
         }
-        return Optional.of(CompressedRtf.expand(rtf))
+        return Optional.of(CompressedRtf.expand(rtf, budget))
                 .filter(bytes -> bytes.length > 0)
                 .map(bytes -> PackedFile.ofBytes(wrapper, "message.rtf", "application/rtf", bytes));
     }

@@ -4,6 +4,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.Attachment;
 import datapunk.lake.formats.chat.Links;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.hash.AttributeId;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,9 @@ public final class NoteBuilder {
     private final Set<String> links = new LinkedHashSet<>();
     private final Set<String> attachments = new LinkedHashSet<>();
     private final Set<String> paths = new LinkedHashSet<>();
+    private long listedLength;
     private boolean isCut;
+    private String explanation = "";
 
     /** The other attributes of the note. */
     public AttributesBuilder getAttributes() {
@@ -78,6 +81,12 @@ public final class NoteBuilder {
         isCut = true;
     }
 
+    /** Notes that a part of the note was not read because of a limit. */
+    public void markCut(LimitException limit) {
+        isCut = true;
+        explanation = " " + limit.getMessage();
+    }
+
     /** Completes a record, and reports whether something had to be shortened. */
     public ItemRecord build(ItemRecord.Builder item, String title, String text, Sink sink) {
         String body = shorten(text.strip(), MAX_TEXT);
@@ -89,7 +98,7 @@ public final class NoteBuilder {
         item.title(shorten(title.strip(), MAX_TITLE)).body(body).links(List.copyOf(links));
         if (isCut) {
             sink.count("texts_cut");
-            sink.assumed("Some notes were too long, and only their beginning was kept.");
+            sink.assumed("Some notes were too long, and only their beginning was kept." + explanation);
         }
         return item.media(List.copyOf(paths)).attributes(attributes.build()).build();
     }
@@ -104,8 +113,8 @@ public final class NoteBuilder {
     }
 
     private void add(Set<String> list, String value) {
-        if (list.size() < MAX_LISTED) {
-            list.add(value);
+        if (list.size() < MAX_LISTED && listedLength + value.length() <= MAX_TEXT) {
+            listedLength += list.add(value) ? value.length() : 0;
         } else {
             isCut = true;
         }

@@ -1,6 +1,8 @@
 package datapunk.lake.formats.outlook;
 
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.outlook.convert.MimeEmail;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
@@ -13,11 +15,13 @@ import org.apache.commons.io.function.IOConsumer;
 
 /** An open PST, with its folders and the names of its properties. */
 final class Mailbox {
+    private final long fileBytes;
     private final PstFile file;
     private final PstFolders folders;
     private final Optional<PropertyNames> names;
 
     Mailbox(SteadyFile bytes) throws IOException {
+        this.fileBytes = bytes.size();
         this.file = new PstFile(bytes);
         this.folders = new PstFolders(file);
         this.names = readNames(file);
@@ -26,7 +30,7 @@ final class Mailbox {
     private static Optional<PropertyNames> readNames(PstFile file) throws IOException {
         try {
             return Optional.of(file.readNames());
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             return Optional.empty();
         }
     }
@@ -50,7 +54,7 @@ final class Mailbox {
 
     /** Without the names, an email lacks only its categories, but other items would lack their times or addresses. */
     MapiProperties open(PstFile.Entry entry) throws IOException {
-        MapiProperties item = MapiProperties.open(entry.object(), names.orElse(PropertyNames.NONE));
+        MapiProperties item = entry.open(names.orElse(PropertyNames.NONE), new ItemBudget(fileBytes));
         DamageException.require(
                 names.isPresent() || ItemClass.find(item) == ItemClass.EMAIL,
                 "the names of the mailbox's properties are damaged");
@@ -66,7 +70,7 @@ final class Mailbox {
             return folder.isInMailbox() && ItemClass.find(item) == ItemClass.EMAIL
                     ? Optional.of(new MimeEmail(item, EmailLabels.list(item, folder)))
                     : Optional.empty();
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             return Optional.empty();
         }
     }

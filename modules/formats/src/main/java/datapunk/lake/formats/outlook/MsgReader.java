@@ -3,9 +3,11 @@ package datapunk.lake.formats.outlook;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.SeekableContainerReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.outlook.convert.MimeEmail;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
@@ -66,8 +68,10 @@ public final class MsgReader implements SeekableContainerReader {
             var items = new OutlookItems(sink);
             sink.count("items");
             try {
-                items.add(MsgObject.open(new CompoundFile(file)), PstFolders.Folder.UNKNOWN, 0);
+                items.add(MsgObject.open(file), PstFolders.Folder.UNKNOWN, 0);
                 items.finish().ifPresent(sink::assumed);
+            } catch (LimitException e) {
+                OversizedItems.reject(sink, e, 0, content.name());
             } catch (DamageException e) {
                 sink.partial("This Outlook item is truncated or damaged: " + e.getMessage()
                         + ". Save it from Outlook again.");
@@ -94,11 +98,11 @@ public final class MsgReader implements SeekableContainerReader {
 
     private static Optional<MimeEmail> findEmail(SteadyFile file) throws IOException {
         try {
-            MapiProperties item = MsgObject.open(new CompoundFile(file));
+            MapiProperties item = MsgObject.open(file);
             return ItemClass.find(item) == ItemClass.EMAIL
                     ? Optional.of(new MimeEmail(item, EmailLabels.list(item, PstFolders.Folder.UNKNOWN)))
                     : Optional.empty();
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             return Optional.empty();
         }
     }

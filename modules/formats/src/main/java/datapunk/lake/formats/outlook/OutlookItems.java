@@ -1,9 +1,11 @@
 package datapunk.lake.formats.outlook;
 
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.calendar.CalendarWalk;
 import datapunk.lake.formats.contacts.VcardReader;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.mail.ConvertedEmails;
 import datapunk.lake.formats.notes.NoteBuilder;
 import datapunk.lake.formats.outlook.convert.CalendarText;
@@ -22,7 +24,6 @@ import datapunk.lake.model.SourceRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +56,7 @@ final class OutlookItems {
      * Adds the records of an item at this byte offset.
      *
      * @throws DamageException before any record of it
+     * @throws LimitException likewise
      */
     void add(MapiProperties item, PstFolders.Folder folder, long position) throws IOException {
         this.position = position;
@@ -81,12 +83,18 @@ final class OutlookItems {
     }
 
     private void addEmail(MapiProperties item, PstFolders.Folder folder) throws IOException {
+        String subject = shorten(item.readSubject(), MAX_FRAGMENT);
         var email = new MimeEmail(item, EmailLabels.list(item, folder));
-        emails.add(email.open(), position);
+        emails.add(email.open(), position, item.getBudget());
+        email.getOversizedAttachments()
+                .forEach(attachment -> OversizedItems.reject(
+                        sink,
+                        attachment.limit(),
+                        position,
+                        shorten(attachment.name() + " (" + subject + ")", MAX_FRAGMENT)));
         for (String attachment : email.getDamagedAttachments()) {
             damagedAttachments++;
-            sink.reject(
-                    "file-damaged", "", position, shorten(attachment + " (" + item.readSubject() + ")", MAX_FRAGMENT));
+            sink.reject("file-damaged", "", position, shorten(attachment + " (" + subject + ")", MAX_FRAGMENT));
         }
         if (email.countAttachmentsWithoutFile() > 0) {
             sink.count("attachments_without_file", email.countAttachmentsWithoutFile());
@@ -118,8 +126,7 @@ final class OutlookItems {
         Optional<Instant> created = item.readTime(MapiProperty.CREATION_TIME, MapiProperty.SUBMIT_TIME);
         String title = item.readSubject();
         String text = ItemBody.readPlain(item);
-        String searchKey =
-                HexFormat.of().formatHex(item.readBytes(MapiProperty.SEARCH_KEY).toArray());
+        String searchKey = item.readHex(MapiProperty.SEARCH_KEY);
         var record = ItemRecord.of(NOTES, ObservationKind.NOTE, position)
                 .key(
                         searchKey,

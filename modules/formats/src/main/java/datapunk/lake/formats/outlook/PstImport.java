@@ -1,8 +1,10 @@
 package datapunk.lake.formats.outlook;
 
 import datapunk.lake.formats.Content;
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.pst.PstFile;
@@ -97,6 +99,8 @@ final class PstImport {
             MapiProperties item = mailbox.open(entry);
             description += ": " + item.readSubject();
             items.add(item, folder, position);
+        } catch (LimitException e) {
+            OversizedItems.reject(sink, e, position, OutlookItems.shorten(description, OutlookItems.MAX_FRAGMENT));
         } catch (DamageException e) {
             damagedItems++;
             sink.count("damaged_items");

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,21 @@ public final class Charsets {
     }
 
     private static Optional<Charset> inJava(String name) {
-        return Optional.ofNullable(Charset.forName(name, null));
+        return Optional.ofNullable(JavaCharsets.BY_NAME.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Java searches the class path for each name that it does not know, which a header can repeat very often. */
+    private static final class JavaCharsets {
+        static final Map<String, Charset> BY_NAME = new HashMap<>();
+
+        static {
+            Charset.availableCharsets().forEach((name, charset) -> {
+                BY_NAME.put(name.toLowerCase(Locale.ROOT), charset);
+                charset.aliases().forEach(alias -> BY_NAME.put(alias.toLowerCase(Locale.ROOT), charset));
+            });
+        }
+
+        private JavaCharsets() {}
     }
 
     /** The letters and digits of a label, in lower case. */

@@ -1,6 +1,6 @@
 package datapunk.lake.formats.text;
 
-import org.jsoup.Jsoup;
+import datapunk.lake.formats.limit.ItemBudget;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
@@ -15,9 +15,13 @@ public final class HtmlText implements NodeFilter {
         this.most = most;
     }
 
-    /** The text of HTML. @param most length from which on the rest is left out, in characters */
-    public static String of(String html, int most) {
-        return of(Jsoup.parse(html).body(), most);
+    /**
+     * The text of HTML, or of its beginning if the budget is exceeded afterwards.
+     *
+     * @param most length from which on the rest is left out, in characters
+     */
+    public static String of(String html, int most, ItemBudget budget) {
+        return of(BoundedHtml.parse(html, budget).body(), most);
     }
 
     /** The same for HTML that is already parsed. */

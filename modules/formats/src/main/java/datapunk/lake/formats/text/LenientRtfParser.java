@@ -5,8 +5,33 @@ import com.rtfparserkit.rtf.Command;
 
 /** Some programs name a code page that does not exist, such as 0. The fonts then say which one applies. */
 public final class LenientRtfParser extends StandardRtfParser {
+    private static final int OUTSIDE = -1;
+
+    private int depth;
+    /** The depth of the open group that has a text in two encodings. */
+    private int pairDepth = OUTSIDE;
+
+    @Override
+    public void processGroupStart() {
+        depth++;
+        super.processGroupStart();
+    }
+
+    @Override
+    public void processGroupEnd() {
+        pairDepth = depth-- == pairDepth ? OUTSIDE : pairDepth;
+        super.processGroupEnd();
+    }
+
     @Override
     public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
+        if (command == Command.upr) {
+            // The parser replays all that such a group has, so nested ones would take quadratic time.
+            if (pairDepth != OUTSIDE) {
+                return;
+            }
+            pairDepth = depth;
+        }
         try {
             super.processCommand(command, parameter, hasParameter, optional);
         } catch (IllegalArgumentException e) {

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.io.IOUtils;
 import org.apache.james.mime4j.codec.Base64InputStream;
 import org.apache.james.mime4j.codec.QuotedPrintableInputStream;
 
@@ -132,16 +133,18 @@ public final class TextDecoder {
      */
     public static byte[] undo(String encoding, byte[] bytes) {
         return switch (encoding.strip().toLowerCase(Locale.ROOT)) {
-            case "base64", "b" -> readAll(new Base64InputStream(new ByteArrayInputStream(bytes)));
-            case "quoted-printable", "q" -> readAll(new QuotedPrintableInputStream(new ByteArrayInputStream(bytes)));
+            case "base64", "b" -> readAll(new Base64InputStream(new ByteArrayInputStream(bytes)), bytes.length);
+            case "quoted-printable", "q" ->
+                readAll(new QuotedPrintableInputStream(new ByteArrayInputStream(bytes)), bytes.length);
             default -> bytes;
         };
     }
 
-    private static byte[] readAll(InputStream encoded) {
-        var bytes = new ByteArrayOutputStream();
+    private static byte[] readAll(InputStream encoded, int encodedLength) {
+        var bytes = new ByteArrayOutputStream(encodedLength);
         try (encoded) {
-            encoded.transferTo(bytes);
+            // A header can have very many short words, so the buffer is no longer than one needs.
+            IOUtils.copy(encoded, bytes, Math.clamp(encodedLength, 1, IOUtils.DEFAULT_BUFFER_SIZE));
         } catch (IOException _) {
             return bytes.toByteArray();
         }

@@ -20,12 +20,13 @@ public final class Component {
     private final long position;
     private final List<Property> properties = new ArrayList<>();
     private final List<Component> children = new ArrayList<>();
-    private int size;
+    private long size;
 
     /** An empty one. @param name in upper case, such as {@code VEVENT}; @param position byte offset of its begin */
     public Component(String name, long position) {
         this.name = name;
         this.position = position;
+        this.size = name.length();
     }
 
     /** Its name in upper case, such as {@code VEVENT}. */
@@ -40,7 +41,11 @@ public final class Component {
 
     /** Adds a property, if there is room. */
     public void add(Property property) {
-        size += 100 + property.value().length();
+        size += 100
+                + property.group().length()
+                + property.name().length()
+                + property.value().length();
+        property.parameters().forEach((key, value) -> size += 20 + key.length() + value.length());
         if (size < MOST) {
             properties.add(property);
         }

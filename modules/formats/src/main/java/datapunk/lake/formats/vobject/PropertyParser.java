@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Takes the lines of calendars and address books apart, in the form of any version. */
 final class PropertyParser {
@@ -59,20 +60,22 @@ final class PropertyParser {
     }
 
     private Map<String, String> parameters(String text) {
-        var parameters = new LinkedHashMap<String, String>();
+        var values = new LinkedHashMap<String, StringJoiner>();
         boolean quoted = false;
         int from = 0;
         for (int i = 0; i <= text.length(); i++) {
             quoted ^= i < text.length() && text.charAt(i) == '"';
             if (i == text.length() || text.charAt(i) == ';' && !quoted) {
-                parameter(text.substring(from, i), parameters);
+                parameter(text.substring(from, i), values);
                 from = i + 1;
             }
         }
+        var parameters = new LinkedHashMap<String, String>();
+        values.forEach((name, joined) -> parameters.put(name, joined.toString()));
         return parameters;
     }
 
-    private void parameter(String text, Map<String, String> parameters) {
+    private void parameter(String text, Map<String, StringJoiner> values) {
         int equals = text.indexOf('=');
         String value = value(text.substring(equals + 1));
         if (value.isEmpty()) {
@@ -82,7 +85,7 @@ final class PropertyParser {
         String name = equals > 0
                 ? text.substring(0, equals).strip().toUpperCase(Locale.ROOT)
                 : encoding ? "ENCODING" : "TYPE";
-        parameters.merge(name, value, (a, b) -> a + "," + b);
+        values.computeIfAbsent(name, _ -> new StringJoiner(",")).add(value);
     }
 
     /** The value of a parameter, in which {@code ^n} and the like stand for what it must not contain (RFC 6868). */

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a calendar or an address book property by property. Lines may end with LF, CR, CR LF or CR CR LF. A line that
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 public final class PropertyReader {
     /** Most bytes of one property that are kept. */
-    private static final int MOST = 1 << 20;
+    public static final int MOST = 1 << 20;
 
     private static final int BUFFER = 1 << 16;
     /** Longest beginning of a line that tells whether it is a property. */
@@ -37,6 +38,9 @@ public final class PropertyReader {
     private int kept;
     private long length;
     private boolean lineEnded = true;
+
+    /** The name and parameters in upper case, once they are complete. */
+    private @Nullable String head;
 
     private PropertyReader(InputStream in, TextDecoder decoder) {
         this.parser = new PropertyParser(decoder);
@@ -64,6 +68,7 @@ public final class PropertyReader {
         long position = offset + at;
         kept = 0;
         length = 0;
+        head = null;
         addLine();
         while (continues()) {
             addLine();
@@ -103,13 +108,16 @@ public final class PropertyReader {
 
     /** Whether the parameters of this property name an encoding. */
     private boolean hasEncoding(String encoding) {
+        if (head != null) {
+            return head.contains(encoding);
+        }
         int i = 0;
         while (i < kept && i < 10 * NAME && line[i] != ':') {
             i++;
         }
-        return new String(line, 0, i, StandardCharsets.ISO_8859_1)
-                .toUpperCase(Locale.ROOT)
-                .contains(encoding);
+        String soFar = new String(line, 0, i, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+        head = i < kept ? soFar : null;
+        return soFar.contains(encoding);
     }
 
     /** Whether the line here begins with a name, perhaps with its colon in a continued line. */

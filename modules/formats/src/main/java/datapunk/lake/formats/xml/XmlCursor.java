@@ -1,10 +1,13 @@
 package datapunk.lake.formats.xml;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -24,10 +27,17 @@ public final class XmlCursor {
     /** A record with a longer text, in bytes, is rejected. */
     private static final int MAX_TEXT = 1 << 20;
 
+    /** What the parser holds for a name, which it also divides into its prefix and the rest. */
+    private static final int NAME_BYTES = 512;
+
     private final ByteOffsetReader chars;
     private final String encoding;
     private final TextDecoder decoder;
     private final XMLStreamReader reader;
+    /** The parser keeps every name that it has seen. */
+    private final Set<String> names = new HashSet<>();
+
+    private final ItemBudget nameBudget = new ItemBudget();
     private long position;
     private int depth;
     private long textLength;
@@ -143,6 +153,13 @@ public final class XmlCursor {
             int event = reader.next();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 position = chars.nextTagOffset();
+                payForName(reader.getLocalName());
+                for (int i = 0; i < reader.getAttributeCount(); i++) {
+                    payForName(reader.getAttributeLocalName(i));
+                    payForName(reader.getAttributePrefix(i));
+                }
+            } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+                payForName(reader.getPITarget());
             }
             return event;
         } catch (XMLStreamException e) {
@@ -155,6 +172,15 @@ public final class XmlCursor {
                             : "it is truncated or not well-formed");
         } catch (RuntimeException e) {
             throw damage("it is not well-formed");
+        }
+    }
+
+    private void payForName(@Nullable String name) throws DamagedXmlException {
+        if (name != null && !names.contains(name)) {
+            names.add(name);
+            if (!nameBudget.trySpend(NAME_BYTES + 8L * name.length())) {
+                throw damage("its different names exceed the limit of 64 MiB");
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -116,6 +117,17 @@ final class AppleNotesReaderTest {
         assertTrue(text.partial.getFirst().contains("damaged"));
         assertTrue(table.items().getFirst().texts().body().contains("Tent\nDay Distance\n"));
         assertEquals(1, table.counted("unreadableTables"));
+    }
+
+    @Test
+    void aTextBeyondItsLimitLeavesItsSummaryAndIsNoDamage() throws Exception {
+        String packed = HexFormat.of().formatHex(TestArchives.gzip(new byte[ProtoMessage.MAX_BYTES + 1]));
+
+        CollectingSink sink = readChanged("update ZICNOTEDATA set ZDATA = x'" + packed + "'");
+
+        assertEquals("Book the ferry", sink.items().getFirst().texts().body());
+        assertEquals(List.of(), sink.partial);
+        assertTrue(sink.assumptions.getFirst().endsWith("The limit is 16 MiB for the formatted text of a note."));
     }
 
     @Test

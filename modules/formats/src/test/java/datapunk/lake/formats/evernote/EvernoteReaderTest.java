@@ -31,6 +31,8 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EvernoteReaderTest {
     private static final byte[] SAMPLE = SampleFiles.of("evernote");
@@ -118,10 +120,29 @@ final class EvernoteReaderTest {
     @Test
     void tooMuchTextOrMarkupIsCutAndReported() {
         CollectingSink sink = read(wrap("<note><content><![CDATA[" + "a".repeat(7 << 20) + "]]></content></note>"
-                + "<note><content><![CDATA[First" + "<br>".repeat(200_001) + "Last]]></content></note>"));
+                + "<note><content><![CDATA[First" + "<br>".repeat(300_000) + "Last]]></content></note>"));
 
         assertEquals(List.of("|" + "a".repeat(1_000_000), "|First"), listTexts(sink));
         assertEquals(2, sink.counted("texts_cut"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<title>One</title><content><![CDATA[Text</content>\n  <created>20240101T100000Z</created>",
+                "<title><![CDATA[One</title><content>Text</content><created>20240101T100000Z</created>",
+                "<title>One</title><created>20240101T100000Z</created><content><![CDATA[Text",
+                "<title>One</title><content>Text</content><application-data><![CDATA[x</application-data><created>20240101T100000Z</created>",
+                "<title>One</title><created>20240101T100000Z</created><content>Text</content><!-- x"
+            })
+    void aSectionThatIsNotClosedEndsWithItsNote(String first) {
+        CollectingSink sink = read(wrap("<note>" + first
+                + "</note>\n<note><title>Two</title><content><![CDATA[<!-- -->More]]></content></note>"));
+
+        assertEquals(List.of("One|Text", "Two|More"), listTexts(sink));
+        assertEquals(1, sink.counted("notesWithoutDate"));
+        assertTrue(sink.assumptions.contains(
+                "Some notes have markup that is not closed, and were read as far as possible."));
     }
 
     @Test

@@ -1,5 +1,11 @@
 package datapunk.lake.formats.mail;
 
+import static datapunk.lake.testkit.outlook.TnefWriter.join;
+import static datapunk.lake.testkit.outlook.TnefWriter.writeAttribute;
+import static datapunk.lake.testkit.outlook.TnefWriter.writeInt;
+import static datapunk.lake.testkit.outlook.TnefWriter.writeProperties;
+import static datapunk.lake.testkit.outlook.TnefWriter.writeProperty;
+import static datapunk.lake.testkit.outlook.TnefWriter.writeWrapper;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,11 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.model.ItemRecord;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,36 +35,6 @@ final class TnefReaderTest {
 
     @TempDir
     Path folder;
-
-    private static byte[] join(byte[]... pieces) {
-        var all = new ByteArrayOutputStream();
-        List.of(pieces).forEach(all::writeBytes);
-        return all.toByteArray();
-    }
-
-    private static byte[] writeInt(int value) {
-        return ByteBuffer.allocate(4)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(value)
-                .array();
-    }
-
-    private static byte[] writeWrapper(byte[]... attributes) {
-        return join(writeInt(0x223e9f78), new byte[2], join(attributes));
-    }
-
-    private static byte[] writeAttribute(int level, int id, byte[] value) {
-        return join(new byte[] {(byte) level}, writeInt(id), writeInt(value.length), value, new byte[2]);
-    }
-
-    private static byte[] writeProperties(int level, byte[]... properties) {
-        return writeAttribute(level, level == 1 ? 0x9003 : 0x9005, join(writeInt(properties.length), join(properties)));
-    }
-
-    /** A tag is the ID and then the type, as Microsoft's documents write it. */
-    private static byte[] writeProperty(int tag, byte[] value) {
-        return join(writeInt(tag), writeInt(1), writeInt(value.length), value, new byte[-value.length & 3]);
-    }
 
     private static byte[] writeFile(String name, String content) {
         return join(

@@ -20,12 +20,12 @@ import java.util.stream.IntStream;
 
 /** Items of every kind, and ways to read them. */
 @SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
-final class OutlookSamples {
-    static final int WEEKLY = 0x200b;
+public final class OutlookSamples {
+    public static final int WEEKLY = 0x200b;
 
     private OutlookSamples() {}
 
-    static OutlookItem createEmail() {
+    public static OutlookItem createEmail() {
         return OutlookItem.createEmail("offer", "2019-05-02T08:30:00Z", "Offer für Zoë", "The roof costs 900 €.")
                 .recipient(2, "Müller, Hans", "hans@example.org")
                 .categories("House")
@@ -38,7 +38,7 @@ final class OutlookSamples {
         return createSeries(createPattern(WEEKLY, 1, 1, 0b1010));
     }
 
-    static OutlookItem createSeries(byte[] pattern) {
+    public static OutlookItem createSeries(byte[] pattern) {
         ByteBuffer zone = allocate(48).putInt(-60).putInt(0).putInt(-60);
         zone.putShort(16, (short) 10).putShort(20, (short) 5).putShort(22, (short) 3);
         zone.putShort(34, (short) 3).putShort(38, (short) 5).putShort(40, (short) 2);
@@ -56,7 +56,7 @@ final class OutlookSamples {
                 .bytes(0x8216, pattern);
     }
 
-    static byte[] createPattern(int frequency, int type, int period, int... details) {
+    public static byte[] createPattern(int frequency, int type, int period, int... details) {
         ByteBuffer pattern = allocate(200)
                 .putInt(0x30043004)
                 .putShort((short) frequency)

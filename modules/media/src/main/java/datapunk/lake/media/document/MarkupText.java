@@ -1,7 +1,8 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.text.BoundedHtml;
 import java.util.Set;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
@@ -59,13 +60,14 @@ final class MarkupText implements MarkupCursor.Visitor {
         if (dialect != Dialect.HTML) {
             return MarkupCursor.visit(markup, text);
         }
-        text.visitHtml(markup);
-        return true;
+        var budget = new ItemBudget();
+        text.visitHtml(markup, budget);
+        return !budget.isExceeded();
     }
 
     /** The pages of e-books are often not well-formed, and use the entities of HTML. */
-    private void visitHtml(String html) {
-        Jsoup.parse(html, html.contains("xmlns") ? Parser.xmlParser() : Parser.htmlParser())
+    private void visitHtml(String html, ItemBudget budget) {
+        BoundedHtml.parse(html, html.contains("xmlns") ? Parser.xmlParser() : Parser.htmlParser(), budget)
                 .traverse(new NodeVisitor() {
                     @Override
                     public void head(Node node, int depth) {

@@ -9,8 +9,11 @@ import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.text.LenientRtfParser;
+import datapunk.lake.formats.text.RichTextWithoutPictures;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -63,9 +66,12 @@ final class RichTextExtractor extends RtfListenerAdaptor {
         var extractor = new RichTextExtractor(new PageCollector(limit));
         var parser = new LenientRtfParser();
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            // The parser reports a text only at the next brace, which a truncated file does not have.
+            var closed = new SequenceInputStream(
+                    new RichTextWithoutPictures(in), new ByteArrayInputStream(new byte[] {'{', '}'}));
             try {
                 UnpackGuard.wrapFailures(() -> {
-                    parser.parse(new RtfStreamSource(new RichTextWithoutPictures(in)), extractor);
+                    parser.parse(new RtfStreamSource(closed), extractor);
                     return extractor;
                 });
             } catch (IOException _) {

@@ -10,11 +10,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes an item of up to 6 MB as a MSG file. The entries of a storage are a list, which is a valid but unbalanced tree. */
+/** Writes an item as a MSG file. The entries of a storage are a list, which is a valid but unbalanced tree. */
 @SuppressWarnings("ByteBufferBackingArray") // Each buffer here has an array of its own.
 public final class MsgWriter {
     private static final int SECTOR = 512;
     private static final int END = -2;
+    private static final int HEADER_TABLE_SECTORS = 109;
+    private static final int LIST_ENTRIES = SECTOR / 4 - 1;
 
     /** The sectors or pieces of all streams, and the successor of each. */
     private record Chains(int unit, ByteArrayOutputStream bytes, List<Integer> table) {
@@ -120,12 +122,26 @@ public final class MsgWriter {
         int tableSectors = Math.ceilDiv(sectors.table().size(), SECTOR / 4 - 1);
         header.putInt(44, tableSectors);
         Arrays.fill(header.array(), 76, SECTOR, (byte) -1);
+        int firstTableSector = sectors.table().size();
+        int firstList = firstTableSector + tableSectors;
+        // Sectors that the header has no room for are in lists after the table, each of which ends with the next one.
+        int listCount = Math.ceilDiv(Math.max(0, tableSectors - HEADER_TABLE_SECTORS), LIST_ENTRIES);
+        ByteBuffer lists = OutlookItem.allocate(listCount * SECTOR);
+        Arrays.fill(lists.array(), (byte) -1);
+        header.putInt(68, listCount == 0 ? END : firstList).putInt(72, listCount);
         for (int i = 0; i < tableSectors; i++) {
-            header.putInt(76 + 4 * i, sectors.table().size());
+            if (i < HEADER_TABLE_SECTORS) {
+                header.putInt(76 + 4 * i, firstTableSector + i);
+            } else {
+                if (lists.position() % SECTOR == 4 * LIST_ENTRIES) {
+                    lists.putInt(firstList + lists.position() / SECTOR + 1);
+                }
+                lists.putInt(firstTableSector + i);
+            }
             sectors.table().add(-3);
         }
         var file = new ByteArrayOutputStream();
-        Stream.of(header.array(), sectors.bytes().toByteArray(), sectors.writeTable())
+        Stream.of(header.array(), sectors.bytes().toByteArray(), sectors.writeTable(), lists.array())
                 .forEach(file::writeBytes);
         return file.toByteArray();
     }

@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,15 +29,17 @@ public final class CalendarText {
     private static final int TASK_STARTED = 1;
     private static final int TASK_DONE = 2;
 
-    private final VobjectText text = new VobjectText();
+    private final VobjectText text;
     private final MapiProperties item;
     private Optional<OutlookZone> zone = Optional.empty();
     private boolean isAllDay;
     private boolean isRuleLost;
+    private List<Participant> attendees = List.of();
     private int attachments;
 
     private CalendarText(MapiProperties item, String folder) {
         this.item = item;
+        this.text = new VobjectText(item.getBudget());
         text.addRaw("BEGIN", "VCALENDAR").addText("X-WR-CALNAME", folder);
     }
 
@@ -72,6 +77,12 @@ public final class CalendarText {
         if (isAllDay || item.has(MapiProperty.RECURRENCE)) {
             zone = OutlookZone.read(item);
         }
+        if (item.readNumber(MapiProperty.MEETING_STATE) != 0) {
+            attendees = new ArrayList<>();
+            for (int type = Participant.TO; type <= Participant.BCC; type++) {
+                attendees.addAll(Participant.readRecipients(item, type));
+            }
+        }
         if (!addSeries()) {
             beginEvent(item.readSubject(), item.readText(MapiProperty.LOCATION), ItemBody.readPlain(item));
             addInstant("DTSTART", item.readTime(MapiProperty.START, MapiProperty.RANGE_START));
@@ -84,7 +95,7 @@ public final class CalendarText {
 
     /** Returns false if there is no series that can be converted. */
     private boolean addSeries() throws IOException {
-        Bytes pattern = item.readBytes(MapiProperty.RECURRENCE);
+        Bytes pattern = item.readShortBytes(MapiProperty.RECURRENCE);
         isRuleLost = pattern.size() > 0;
         Recurrence recurrence;
         Recurrence.Series series;
@@ -103,7 +114,8 @@ public final class CalendarText {
         }
         String subject = item.readSubject();
         String location = item.readText(MapiProperty.LOCATION);
-        beginEvent(subject, location, ItemBody.readPlain(item));
+        String seriesBody = ItemBody.readPlain(item);
+        beginEvent(subject, location, seriesBody);
         addLocalTime("DTSTART", series.start());
         addLocalTime("DTEND", series.end());
         addRule(recurrence, series.start().toLocalTime());
@@ -112,7 +124,7 @@ public final class CalendarText {
         text.addRaw("END", "VEVENT");
         Map<LocalDateTime, String> bodies = readChangedBodies();
         for (Recurrence.Change change : series.changes()) {
-            String body = bodies.containsKey(change.start()) ? bodies.get(change.start()) : ItemBody.readPlain(item);
+            String body = bodies.getOrDefault(change.start(), seriesBody);
             beginEvent(change.subject().orElse(subject), change.location().orElse(location), body);
             addLocalTime("RECURRENCE-ID", change.originalStart());
             addLocalTime("DTSTART", change.start());
@@ -144,9 +156,7 @@ public final class CalendarText {
         // Every appointment has a sender, but only a meeting has an organiser.
         if (item.readNumber(MapiProperty.MEETING_STATE) != 0) {
             Participant.readAuthor(item).ifPresent(person -> text.addPerson("ORGANIZER", person));
-            for (int type = Participant.TO; type <= Participant.BCC; type++) {
-                Participant.readRecipients(item, type).forEach(person -> text.addPerson("ATTENDEE", person));
-            }
+            attendees.forEach(person -> text.addPerson("ATTENDEE", person));
         }
     }
 
@@ -159,7 +169,7 @@ public final class CalendarText {
         int status = item.readNumber(MapiProperty.TASK_STATUS);
         text.addRaw(
                 "STATUS", status == TASK_DONE ? "COMPLETED" : status == TASK_STARTED ? "IN-PROCESS" : "NEEDS-ACTION");
-        Bytes pattern = item.readBytes(MapiProperty.TASK_RECURRENCE);
+        Bytes pattern = item.readShortBytes(MapiProperty.TASK_RECURRENCE);
         // Outlook keeps each completed occurrence as a task of its own.
         if (pattern.size() > 0 && status != TASK_DONE) {
             addTaskRule(pattern);
@@ -191,7 +201,7 @@ public final class CalendarText {
 
     /** The global object ID wraps the UID of an invitation from another program. Bytes 16 to 19 name an occurrence. */
     private String readUid() throws IOException {
-        byte[] id = item.readBytes(MapiProperty.GLOBAL_OBJECT_ID).toArray();
+        byte[] id = item.readShortBytes(MapiProperty.GLOBAL_OBJECT_ID).toArray();
         if (id.length < UID_DATA_OFFSET) {
             return readHex(MapiProperty.SEARCH_KEY);
         }
@@ -203,7 +213,7 @@ public final class CalendarText {
     }
 
     private String readHex(MapiProperty property) throws IOException {
-        return HexFormat.of().withUpperCase().formatHex(item.readBytes(property).toArray());
+        return item.readHex(property).toUpperCase(Locale.ROOT);
     }
 
     private void addAttachmentNames() throws IOException {

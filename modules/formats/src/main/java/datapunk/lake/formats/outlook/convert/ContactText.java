@@ -37,7 +37,7 @@ public final class ContactText {
 
     /** Returns the card of a contact. */
     public static InputStream write(MapiProperties contact) throws IOException {
-        var card = new VobjectText().addRaw("BEGIN", "VCARD").addRaw("VERSION", "3.0");
+        var card = new VobjectText(contact.getBudget()).addRaw("BEGIN", "VCARD").addRaw("VERSION", "3.0");
         card.addParts(
                 "N",
                 contact.readTexts(

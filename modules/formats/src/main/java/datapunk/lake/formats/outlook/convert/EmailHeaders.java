@@ -36,7 +36,9 @@ final class EmailHeaders {
     /** Returns the lines of all headers but those of the content. */
     static String write(MapiProperties email, List<String> labels) throws IOException {
         var all = new EmailHeaders();
-        all.addTransportHeaders(email.readText(MapiProperty.TRANSPORT_HEADERS));
+        String received = email.readText(MapiProperty.TRANSPORT_HEADERS);
+        email.getBudget().spendOnParts(received, ':');
+        all.addTransportHeaders(received);
         all.setPeople("From", Participant.readAuthor(email).stream().toList());
         all.setPeople("To", Participant.readRecipients(email, Participant.TO));
         all.setPeople("Cc", Participant.readRecipients(email, Participant.CC));

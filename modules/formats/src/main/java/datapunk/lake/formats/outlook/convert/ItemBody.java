@@ -10,20 +10,22 @@ import java.io.IOException;
 public record ItemBody(String plain, String html) {
     /** Reads both forms. RTF gives the one that the item does not store by itself. */
     static ItemBody read(MapiProperties item) throws IOException {
-        String plain = item.readText(MapiProperty.BODY, MapiProperty.REPORT_TEXT);
-        String html = item.readText(MapiProperty.HTML_BODY);
+        String plain = item.readBody(MapiProperty.BODY, MapiProperty.REPORT_TEXT);
+        String html = item.readBody(MapiProperty.HTML_BODY);
         if (!html.isEmpty() || !item.has(MapiProperty.RTF_BODY)) {
             return new ItemBody(plain, html);
         }
-        ItemBody rich = RichTextBody.read(item.readBytes(MapiProperty.RTF_BODY));
+        ItemBody rich = RichTextBody.read(item.readBytes(MapiProperty.RTF_BODY), item.getBudget());
         return new ItemBody(plain.isEmpty() ? rich.plain() : plain, rich.html());
     }
 
     /** Reads the text of an item that has no use for HTML. */
     public static String readPlain(MapiProperties item) throws IOException {
-        String plain = item.readText(MapiProperty.BODY);
+        String plain = item.readBody(MapiProperty.BODY);
         ItemBody body = plain.isEmpty() ? read(item) : new ItemBody(plain, "");
-        return (body.plain().isEmpty() ? HtmlText.of(body.html(), MapiValue.MAX_BYTES) : body.plain())
-                .replace("\r\n", "\n");
+        String text =
+                body.plain().isEmpty() ? HtmlText.of(body.html(), MapiValue.MAX_BYTES, item.getBudget()) : body.plain();
+        item.getBudget().check();
+        return text.replace("\r\n", "\n");
     }
 }

@@ -1,5 +1,7 @@
 package datapunk.lake.formats.outlook.convert;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.mapi.MapiProperty;
@@ -8,7 +10,6 @@ import datapunk.lake.formats.outlook.mapi.PieceStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,10 +32,11 @@ import org.apache.commons.io.function.IOSupplier;
 public final class MimeEmail {
     private static final int MAX_DEPTH = 10;
     private static final int MAX_ATTACHMENTS = 900;
-    private static final long MAX_TEXT_BYTES = 4L * MapiValue.MAX_BYTES;
+
     /** Each line of base64 has 57 bytes. */
     private static final int CHUNK_BYTES = 57 * 1024;
 
+    private static final int CHECK_BYTES = 8192;
     private static final int ATTACHED_MESSAGE = 5;
     private static final Pattern MEDIA_TYPE = Pattern.compile("(?!multipart/|message/)[\\w.+-]+/[\\w.+-]+");
 
@@ -42,11 +44,24 @@ public final class MimeEmail {
     private final List<String> damagedAttachments = new ArrayList<>();
     private int attachments;
     private int attachmentsWithoutFile;
-    private long textBytes;
+    private final ItemBudget budget;
+    private final List<OversizedAttachment> oversizedAttachments = new ArrayList<>();
 
-    /** @throws DamageException if more than an attachment is damaged */
+    /** An attachment that was left out although it may be intact. */
+    public record OversizedAttachment(String name, LimitException limit) {}
+
+    /**
+     * @throws DamageException if more than an attachment is damaged
+     * @throws LimitException if more than an attachment is too large
+     */
     public MimeEmail(MapiProperties email, List<String> labels) throws IOException {
+        this.budget = email.getBudget();
         addMessage(email, labels, 0);
+    }
+
+    /** The attachments that exceed a limit of their own. */
+    public List<OversizedAttachment> getOversizedAttachments() {
+        return oversizedAttachments;
     }
 
     /** The names of the attachments that were left out, each with the reason. */
@@ -102,7 +117,7 @@ public final class MimeEmail {
         return content.isPresent();
     }
 
-    private void addBody(ItemBody body, int depth) throws IOException {
+    private void addBody(ItemBody body, int depth) {
         if (body.plain().isEmpty() && !body.html().isEmpty()) {
             addText("html", body.html());
         } else if (body.html().isEmpty()) {
@@ -117,7 +132,7 @@ public final class MimeEmail {
         }
     }
 
-    private void addText(String subtype, String text) throws IOException {
+    private void addText(String subtype, String text) {
         add("Content-Type: text/" + subtype + "; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n");
         byte[] bytes = encode(text.replace("\r\n", "\n"));
         pieces.add(() -> encodeAsBase64(new ByteArrayInputStream(bytes)));
@@ -129,8 +144,12 @@ public final class MimeEmail {
         try {
             name = file.readText(
                     MapiProperty.ATTACHMENT_NAME, MapiProperty.ATTACHMENT_SHORT_NAME, MapiProperty.DISPLAY_NAME);
-            DamageException.require(++attachments <= MAX_ATTACHMENTS, "the email exceeds the limit of 900 attachments");
+            LimitException.require(++attachments <= MAX_ATTACHMENTS, "900 attachments of an email");
             addAttachment(file, name, "\r\n--" + boundary + "\r\n", depth);
+        } catch (LimitException e) {
+            budget.check();
+            pieces.subList(start, pieces.size()).clear();
+            oversizedAttachments.add(new OversizedAttachment(name, e));
         } catch (DamageException e) {
             pieces.subList(start, pieces.size()).clear();
             damagedAttachments.add((name.isEmpty() ? "an attachment" : name) + ": " + e.getMessage());
@@ -140,7 +159,7 @@ public final class MimeEmail {
     private void addAttachment(MapiProperties file, String name, String delimiter, int depth) throws IOException {
         MapiValue content = file.find(MapiProperty.ATTACHMENT_DATA).orElse(null);
         if (file.readNumber(MapiProperty.ATTACHMENT_METHOD) == ATTACHED_MESSAGE) {
-            DamageException.require(depth < MAX_DEPTH, "it exceeds the limit of 10 emails within each other");
+            LimitException.require(depth < MAX_DEPTH, "10 emails within each other");
             MapiProperties message = file.openMessage();
             String title = (name.isEmpty() ? message.readSubject() : name).replaceFirst("(?i)\\.(msg|eml)$", "");
             add(delimiter + "Content-Type: message/rfc822\r\n" + writeDisposition(title.isEmpty() ? "" : title + ".eml")
@@ -166,14 +185,19 @@ public final class MimeEmail {
         return EmailHeaders.removeControls(header) + "\r\n";
     }
 
-    private static void check(MapiValue content) throws IOException {
-        content.content().get().transferTo(OutputStream.nullOutputStream());
+    private void check(MapiValue content) throws IOException {
+        InputStream bytes = content.content().get();
+        byte[] passed = new byte[CHECK_BYTES];
+        for (int count = bytes.read(passed); count >= 0; count = bytes.read(passed)) {
+            budget.spendOnStream(count);
+        }
     }
 
     private static String findMediaType(MapiProperties file, String name) throws IOException {
         String stated = file.readText(MapiProperty.ATTACHMENT_MEDIA_TYPE)
                 .toLowerCase(Locale.ROOT)
-                .replaceFirst("(?s)\\s*;.*", "");
+                .replaceFirst("(?s);.*", "")
+                .strip();
         return MEDIA_TYPE.matcher(stated).matches() ? stated : guessMediaType(name);
     }
 
@@ -197,16 +221,14 @@ public final class MimeEmail {
         return "Content-Disposition: attachment" + (name.isEmpty() ? "" : ";\r\n filename*=UTF-8''" + encoded) + "\r\n";
     }
 
-    private void add(String lines) throws DamageException {
+    private void add(String lines) {
         byte[] bytes = encode(lines);
         pieces.add(() -> new ByteArrayInputStream(bytes));
     }
 
-    private byte[] encode(String text) throws DamageException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        textBytes += bytes.length;
-        DamageException.require(textBytes <= MAX_TEXT_BYTES, "its texts exceed the limit of 64 MiB");
-        return bytes;
+    private byte[] encode(String text) {
+        budget.spend(text.chars().mapToLong(c -> c < 0x80 ? 1 : 3).sum());
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static InputStream encodeAsBase64(InputStream content) {

@@ -45,6 +45,7 @@ record Participant(String name, String address) {
                     type == TO
                             ? MapiProperty.DISPLAY_TO
                             : type == CC ? MapiProperty.DISPLAY_CC : MapiProperty.DISPLAY_BCC);
+            item.getBudget().spendOnParts(shown, ';');
             return Stream.of(shown.split(";", -1))
                     .flatMap(name -> create(name.strip(), List.of()).stream())
                     .toList();

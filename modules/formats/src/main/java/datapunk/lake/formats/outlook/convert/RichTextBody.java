@@ -5,9 +5,11 @@ import com.rtfparserkit.parser.RtfStreamSource;
 import com.rtfparserkit.rtf.Command;
 import com.rtfparserkit.rtf.CommandType;
 import datapunk.lake.formats.archive.UnpackGuard;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.mail.CompressedRtf;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.text.LenientRtfParser;
+import datapunk.lake.formats.text.RichTextWithoutPictures;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -36,9 +38,11 @@ final class RichTextBody extends RtfListenerAdaptor {
     private RichTextBody() {}
 
     /** Reads compressed RTF up to its end, or up to the first damage. */
-    static ItemBody read(Bytes compressed) {
+    static ItemBody read(Bytes compressed, ItemBudget budget) {
+        byte[] rtf = CompressedRtf.expand(compressed.toArray(), budget);
+        budget.check();
         var body = new RichTextBody();
-        var source = new RtfStreamSource(new ByteArrayInputStream(CompressedRtf.expand(compressed.toArray())));
+        var source = new RtfStreamSource(new RichTextWithoutPictures(new ByteArrayInputStream(rtf)));
         var parser = new LenientRtfParser();
         try {
             UnpackGuard.wrapFailures(() -> {

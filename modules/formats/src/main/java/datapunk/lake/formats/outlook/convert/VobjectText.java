@@ -1,7 +1,10 @@
 package datapunk.lake.formats.outlook.convert;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
+import datapunk.lake.formats.vobject.PropertyReader;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,18 +23,29 @@ import java.util.stream.Collectors;
 final class VobjectText {
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss", Locale.ROOT);
 
-    private final StringBuilder lines = new StringBuilder();
+    /** What a byte costs the budget, because it is copied and parsed again. */
+    private static final int BYTE_COST = 4;
+
+    private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    private final ItemBudget budget;
+
+    VobjectText(ItemBudget budget) {
+        this.budget = budget;
+    }
 
     /** Adds a value that is already in the syntax of its property. The name may have parameters. */
     VobjectText addRaw(String name, String value) {
         if (!value.isEmpty()) {
-            lines.append(name).append(':').append(value).append("\r\n");
+            byte[] line = (name + ':' + value + "\r\n").getBytes(StandardCharsets.UTF_8);
+            budget.spend(ItemBudget.OBJECT_BYTES + (long) BYTE_COST * line.length);
+            lines.writeBytes(line);
         }
         return this;
     }
 
+    /** Adds as much of a text as is read of a property. */
     VobjectText addText(String name, String text) {
-        return addRaw(name, escape(text));
+        return addRaw(name, escape(text.substring(0, Math.min(text.length(), PropertyReader.MOST))));
     }
 
     /** Adds the parts of a name or an address. */
@@ -62,7 +76,7 @@ final class VobjectText {
     }
 
     InputStream open() {
-        return new ByteArrayInputStream(lines.toString().getBytes(StandardCharsets.UTF_8));
+        return new ByteArrayInputStream(lines.toByteArray());
     }
 
     static String format(LocalDateTime time) {

@@ -1,12 +1,15 @@
 package datapunk.lake.formats.outlook.mapi;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the properties of an object as texts, numbers and times. What is missing is empty or 0. */
 public final class MapiProperties {
@@ -17,23 +20,30 @@ public final class MapiProperties {
 
     private static final long TICKS_PER_SECOND = 10_000_000;
 
+    /** What a character costs the budget outside the body. It is escaped or encoded, and then parsed again. */
+    private static final int SHORT_TEXT_COST = 16;
+
     private final MapiObject object;
     private final PropertyNames names;
+    private final ItemBudget budget;
     private Charset charset;
+    private @Nullable List<MapiProperties> recipients;
 
-    private MapiProperties(MapiObject object, PropertyNames names, Charset charset) {
+    private MapiProperties(MapiObject object, PropertyNames names, Charset charset, ItemBudget budget) {
+        this.budget = budget;
         this.object = object;
         this.names = names;
         this.charset = charset;
     }
 
     /** Opens a message or a folder, and finds the charset of its 8-bit texts. */
-    public static MapiProperties open(MapiObject object, PropertyNames names) throws IOException {
-        return open(object, names, WESTERN);
+    public static MapiProperties open(MapiObject object, PropertyNames names, ItemBudget budget) throws IOException {
+        return open(object, names, WESTERN, budget);
     }
 
-    private static MapiProperties open(MapiObject object, PropertyNames names, Charset fallback) throws IOException {
-        var properties = new MapiProperties(object, names, fallback);
+    private static MapiProperties open(MapiObject object, PropertyNames names, Charset fallback, ItemBudget budget)
+            throws IOException {
+        var properties = new MapiProperties(object, names, fallback, budget);
         int codePage = properties.readNumber(MapiProperty.CODE_PAGE);
         if (codePage == 0) {
             codePage = CodePages.findForInternet(properties.readNumber(MapiProperty.INTERNET_CODE_PAGE));
@@ -43,6 +53,11 @@ public final class MapiProperties {
         }
         properties.charset = CodePages.findCharset(codePage).orElse(fallback);
         return properties;
+    }
+
+    /** The budget that it shares with its recipients, attachments and attached messages. */
+    public ItemBudget getBudget() {
+        return budget;
     }
 
     /** Whether it has a property. */
@@ -58,7 +73,19 @@ public final class MapiProperties {
     /** Reads a binary value. */
     public Bytes readBytes(MapiProperty property) throws IOException {
         Optional<MapiValue> value = find(property);
-        return value.isPresent() ? value.get().read() : Bytes.EMPTY;
+        return value.isPresent() ? value.get().read(budget) : Bytes.EMPTY;
+    }
+
+    /** Reads a binary key as hexadecimal digits in lower case. */
+    public String readHex(MapiProperty property) throws IOException {
+        return HexFormat.of().formatHex(readShortBytes(property).toArray());
+    }
+
+    /** Reads a binary value that is converted into text or objects. */
+    public Bytes readShortBytes(MapiProperty property) throws IOException {
+        Bytes bytes = readBytes(property);
+        budget.spend((long) SHORT_TEXT_COST * bytes.size());
+        return bytes;
     }
 
     /** Reads a number or a truth value of up to four bytes. */
@@ -82,6 +109,11 @@ public final class MapiProperties {
 
     /** Reads the first of these texts that is not blank, without the white space around it. */
     public String readText(MapiProperty... candidates) throws IOException {
+        return payForShortText(readBody(candidates));
+    }
+
+    /** The same for the text of an item, which may be much longer. */
+    public String readBody(MapiProperty... candidates) throws IOException {
         for (MapiProperty property : candidates) {
             Optional<MapiValue> value = find(property);
             String text = value.isPresent() ? decode(value.get()).strip() : "";
@@ -104,7 +136,7 @@ public final class MapiProperties {
     /** Reads the subject. A PST can mark the length of its prefix, such as "Re: ", with two characters before it. */
     public String readSubject() throws IOException {
         Optional<MapiValue> value = find(MapiProperty.SUBJECT);
-        String subject = value.isPresent() ? decode(value.get()) : "";
+        String subject = payForShortText(value.isPresent() ? decode(value.get()) : "");
         return (subject.startsWith("\u0001") ? subject.substring(Math.min(2, subject.length())) : subject).strip();
     }
 
@@ -112,13 +144,19 @@ public final class MapiProperties {
     public List<String> readCategories() throws IOException {
         List<String> categories = new ArrayList<>();
         for (MapiValue value : object.listValues(names.findCategoriesId())) {
-            categories.add(decode(value).strip());
+            categories.add(payForShortText(decode(value).strip()));
         }
         return categories;
     }
 
+    private String payForShortText(String text) {
+        budget.spend((long) SHORT_TEXT_COST * text.length());
+        return text;
+    }
+
     private String decode(MapiValue value) throws IOException {
-        Bytes bytes = value.read();
+        Bytes bytes = value.read(budget);
+        budget.spend(bytes.size());
         if (value.type() == MapiValue.UNICODE) {
             return bytes.decode(StandardCharsets.UTF_16LE);
         }
@@ -139,7 +177,10 @@ public final class MapiProperties {
 
     /** Lists the recipients of a message. */
     public List<MapiProperties> listRecipients() throws IOException {
-        return wrap(object.listRecipients());
+        if (recipients == null) {
+            recipients = wrap(object.listRecipients());
+        }
+        return recipients;
     }
 
     /** Lists the attachments of a message. */
@@ -149,12 +190,12 @@ public final class MapiProperties {
 
     private List<MapiProperties> wrap(List<MapiObject> parts) {
         return parts.stream()
-                .map(part -> new MapiProperties(part, names, charset))
+                .map(part -> new MapiProperties(part, names, charset, budget))
                 .toList();
     }
 
     /** Opens the message that an attachment holds. */
     public MapiProperties openMessage() throws IOException {
-        return open(object.openMessage(), names, charset);
+        return open(object.openMessage(), names, charset, budget);
     }
 }

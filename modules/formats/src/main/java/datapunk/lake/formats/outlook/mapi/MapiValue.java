@@ -1,5 +1,7 @@
 package datapunk.lake.formats.outlook.mapi;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.commons.io.function.IOSupplier;
@@ -36,10 +38,12 @@ public record MapiValue(int type, IOSupplier<InputStream> content) {
         };
     }
 
-    /** Reads all of it. */
-    public Bytes read() throws IOException {
+    /** Reads all of it, and pays for that. */
+    public Bytes read(ItemBudget budget) throws IOException {
+        budget.check();
         byte[] bytes = content.get().readNBytes(MAX_BYTES + 1);
-        DamageException.require(bytes.length <= MAX_BYTES, "a text exceeds the limit of 16 MiB");
+        budget.spend(ItemBudget.OBJECT_BYTES + bytes.length);
+        LimitException.require(bytes.length <= MAX_BYTES, "16 MiB for a text in Outlook");
         return new Bytes(bytes);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.outlook.mapi;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -28,11 +29,13 @@ public final class PropertyNames {
     private PropertyNames() {}
 
     /** Reads the table from the object that holds its GUIDs, entries and strings. */
-    public static PropertyNames read(MapiObject table) throws IOException {
-        Bytes guids = readStream(table, 2);
-        Bytes strings = readStream(table, 4);
+    public static PropertyNames read(MapiObject table, ItemBudget budget) throws IOException {
+        Bytes guids = readStream(table, 2, budget);
+        Bytes strings = readStream(table, 4, budget);
         var names = new PropertyNames();
-        for (Bytes entry : readStream(table, 3).split(8)) {
+        Bytes entries = readStream(table, 3, budget);
+        budget.spendOnObjects(entries.size() / 8);
+        for (Bytes entry : entries.split(8)) {
             int number = entry.readInt(0);
             boolean isString = (entry.readShort(4) & 1) != 0;
             int set = entry.readShort(4) >> 1;
@@ -57,9 +60,9 @@ public final class PropertyNames {
                         .equals("Keywords");
     }
 
-    private static Bytes readStream(MapiObject table, int id) throws IOException {
+    private static Bytes readStream(MapiObject table, int id, ItemBudget budget) throws IOException {
         Optional<MapiValue> value = table.find(id);
-        return value.isPresent() ? value.get().read() : Bytes.EMPTY;
+        return value.isPresent() ? value.get().read(budget) : Bytes.EMPTY;
     }
 
     /** Returns -1 if the file has no such property. */

@@ -2,6 +2,7 @@ package datapunk.lake.formats.outlook.msg;
 
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.PieceStream;
@@ -98,14 +99,15 @@ public final class CompoundFile {
         return toEntry(readEntry(0));
     }
 
-    /** Lists the entries of a storage by their names, in upper case. */
-    SortedMap<String, Entry> list(Entry storage) throws DamageException {
+    /** Lists the entries of a storage by their names, in upper case. Many storages can share the same ones. */
+    SortedMap<String, Entry> list(Entry storage, ItemBudget budget) throws DamageException {
         SortedMap<String, Entry> entries = new TreeMap<>();
         Set<Integer> seen = new HashSet<>();
         Deque<Integer> open = new ArrayDeque<>(List.of(storage.child()));
         while (!open.isEmpty()) {
             int index = open.pop();
             if (index > 0 && seen.add(index)) {
+                budget.spendOnObjects(2);
                 Bytes bytes = readEntry(index);
                 Entry entry = toEntry(bytes);
                 entries.put(entry.name(), entry);

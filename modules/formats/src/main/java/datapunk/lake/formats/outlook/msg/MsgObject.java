@@ -1,5 +1,7 @@
 package datapunk.lake.formats.outlook.msg;
 
+import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiObject;
@@ -39,28 +41,33 @@ public final class MsgObject implements MapiObject {
     private final CompoundFile file;
     private final CompoundFile.Entry storage;
     private final int headerBytes;
+    private final ItemBudget budget;
     private @Nullable Loaded loaded;
 
-    private MsgObject(CompoundFile file, CompoundFile.Entry storage, int headerBytes) {
+    private MsgObject(CompoundFile file, CompoundFile.Entry storage, int headerBytes, ItemBudget budget) {
+        this.budget = budget;
         this.file = file;
         this.storage = storage;
         this.headerBytes = headerBytes;
     }
 
     /** Opens the item of a file. */
-    public static MapiProperties open(CompoundFile file) throws IOException {
-        var message = new MsgObject(file, file.getRoot(), FILE_HEADER);
+    public static MapiProperties open(SteadyFile bytes) throws IOException {
+        var file = new CompoundFile(bytes);
+        var budget = new ItemBudget(bytes.size());
+        var message = new MsgObject(file, file.getRoot(), FILE_HEADER, budget);
         DamageException.require(!message.findEntries(VALUE).isEmpty(), "it holds no Outlook item");
         List<MapiObject> names = message.listParts("__NAMEID_VERSION1.0");
         return MapiProperties.open(
-                message, names.isEmpty() ? PropertyNames.NONE : PropertyNames.read(names.getFirst()));
+                message, names.isEmpty() ? PropertyNames.NONE : PropertyNames.read(names.getFirst(), budget), budget);
     }
 
     private Loaded load() throws IOException {
         if (loaded == null) {
-            SortedMap<String, CompoundFile.Entry> entries = file.list(storage);
+            SortedMap<String, CompoundFile.Entry> entries = file.list(storage, budget);
             CompoundFile.Entry stream = entries.get(NUMBERS);
-            Bytes bytes = stream == null ? Bytes.EMPTY : toValue(0, stream).read();
+            Bytes bytes = stream == null ? Bytes.EMPTY : toValue(0, stream).read(budget);
+            budget.spendOnObjects(bytes.size() / 16);
             Map<Integer, MapiValue> numbers = new HashMap<>();
             for (int offset = headerBytes; offset + 16 <= bytes.size(); offset += 16) {
                 int type = bytes.readShort(offset);
@@ -115,16 +122,19 @@ public final class MsgObject implements MapiObject {
     @Override
     public MapiObject openMessage() throws IOException {
         CompoundFile.Entry message = load().entries().get(VALUE + "3701000D");
-        return message == null ? MapiObject.super.openMessage() : new MsgObject(file, message, MESSAGE_HEADER);
+        return message == null ? MapiObject.super.openMessage() : new MsgObject(file, message, MESSAGE_HEADER, budget);
     }
 
     private List<MapiObject> listParts(String prefix) throws IOException {
         return findEntries(prefix).stream()
-                .<MapiObject>map(part -> new MsgObject(file, part, PART_HEADER))
+                .<MapiObject>map(part -> new MsgObject(file, part, PART_HEADER, budget))
                 .toList();
     }
 
     private Collection<CompoundFile.Entry> findEntries(String prefix) throws IOException {
-        return load().entries().subMap(prefix, prefix + Character.MAX_VALUE).values();
+        Collection<CompoundFile.Entry> found =
+                load().entries().subMap(prefix, prefix + Character.MAX_VALUE).values();
+        budget.spendOnObjects(found.size());
+        return found;
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.outlook.pst;
 
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.PieceStream;
@@ -83,44 +84,48 @@ final class Blocks {
     }
 
     /** Lists the blocks that hold the data of a node, in order. */
-    List<Long> listDataBlocks(Node node) throws DamageException {
+    List<Long> listDataBlocks(Node node, ItemBudget budget) throws DamageException {
         List<Long> ids = new ArrayList<>();
         if (node.data() != 0) {
-            addDataBlocks(node.data(), 2, ids);
+            addDataBlocks(node.data(), 2, ids, budget);
         }
         return ids;
     }
 
-    private void addDataBlocks(long id, int levels, List<Long> ids) throws DamageException {
+    private void addDataBlocks(long id, int levels, List<Long> ids, ItemBudget budget) throws DamageException {
+        budget.spendOnObjects(1);
         if ((id & INTERNAL) == 0) {
             ids.add(id);
             DamageException.require(ids.size() <= fileSize / ALIGNMENT, "a value is longer than the file");
             return;
         }
         Bytes list = read(id);
+        budget.spend(list.size());
         DamageException.require(levels > 0 && list.readByte(0) == DATA_LIST, "a list of blocks is damaged");
         for (Bytes entry : list.slice(8, list.readShort(2) * width).split(width)) {
-            addDataBlocks(entry.readNumber(0, width), levels - 1, ids);
+            addDataBlocks(entry.readNumber(0, width), levels - 1, ids, budget);
         }
     }
 
-    /** Opens the data of a node. Each block is checked when the stream reaches it. */
-    InputStream open(Node node) throws DamageException {
-        Iterator<Long> ids = listDataBlocks(node).iterator();
+    /** Opens the data in these blocks. Each is checked when the stream reaches it. */
+    InputStream open(List<Long> dataBlocks) {
+        Iterator<Long> ids = dataBlocks.iterator();
         return new PieceStream(() -> ids.hasNext() ? read(ids.next()).open() : null);
     }
 
     /** Reads the subnodes of a node by their IDs. */
-    Map<Integer, Node> readSubnodes(Node node) throws DamageException {
+    Map<Integer, Node> readSubnodes(Node node, ItemBudget budget) throws DamageException {
         Map<Integer, Node> subnodes = new HashMap<>();
         if (node.subnodes() != 0) {
-            addSubnodes(node.subnodes(), 1, subnodes);
+            addSubnodes(node.subnodes(), 1, subnodes, budget);
         }
         return subnodes;
     }
 
-    private void addSubnodes(long id, int maxLevel, Map<Integer, Node> subnodes) throws DamageException {
+    private void addSubnodes(long id, int maxLevel, Map<Integer, Node> subnodes, ItemBudget budget)
+            throws DamageException {
         Bytes list = read(id);
+        budget.spend(list.size() + (long) ItemBudget.OBJECT_BYTES * list.readShort(2));
         int level = list.readByte(1);
         DamageException.require(list.readByte(0) == SUBNODE_LIST && level <= maxLevel, "a list of parts is damaged");
         int entryBytes = (level == 0 ? 3 : 2) * width;
@@ -128,7 +133,7 @@ final class Blocks {
             if (level == 0) {
                 subnodes.put(entry.readInt(0), readNode(entry));
             } else {
-                addSubnodes(entry.readNumber(width, width), 0, subnodes);
+                addSubnodes(entry.readNumber(width, width), 0, subnodes, budget);
             }
         }
     }

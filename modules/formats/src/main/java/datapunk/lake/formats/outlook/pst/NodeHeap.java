@@ -1,5 +1,6 @@
 package datapunk.lake.formats.outlook.pst;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiValue;
@@ -27,14 +28,20 @@ final class NodeHeap {
 
     private final Blocks blocks;
     private final Blocks.Node node;
+    private final ItemBudget budget;
     private final List<Long> blockIds;
+
+    /** A value is opened again while its email streams, which must not fail for want of budget. */
+    private final Map<Integer, List<Long>> valueBlocks = new HashMap<>();
+
     private final Map<Integer, Bytes> cache = new HashMap<>();
     private @Nullable Map<Integer, Blocks.Node> subnodes;
 
-    NodeHeap(Blocks blocks, Blocks.Node node) throws DamageException {
+    NodeHeap(Blocks blocks, Blocks.Node node, ItemBudget budget) throws DamageException {
+        this.budget = budget;
         this.blocks = blocks;
         this.node = node;
-        this.blockIds = blocks.listDataBlocks(node);
+        this.blockIds = blocks.listDataBlocks(node, budget);
     }
 
     /** Reads the value that describes the whole node, which must be of this kind. */
@@ -64,8 +71,17 @@ final class NodeHeap {
         return new MapiValue(
                 type,
                 () -> isSubnode(reference)
-                        ? blocks.open(getSubnode(reference))
+                        ? blocks.open(listValueBlocks(reference))
                         : read(reference).open());
+    }
+
+    private List<Long> listValueBlocks(int subnode) throws DamageException {
+        List<Long> ids = valueBlocks.get(subnode);
+        if (ids == null) {
+            ids = blocks.listDataBlocks(getSubnode(subnode), budget);
+            valueBlocks.put(subnode, ids);
+        }
+        return ids;
     }
 
     /** Reads a value in the pieces that its blocks have. */
@@ -74,11 +90,9 @@ final class NodeHeap {
             return List.of(read(reference));
         }
         List<Bytes> pieces = new ArrayList<>();
-        long size = 0;
-        for (long id : blocks.listDataBlocks(getSubnode(reference))) {
+        for (long id : listValueBlocks(reference)) {
             pieces.add(blocks.read(id));
-            size += pieces.getLast().size();
-            DamageException.require(size <= MapiValue.MAX_BYTES, "a table exceeds the limit of 16 MiB");
+            budget.spend(pieces.getLast().size());
         }
         return Collections.unmodifiableList(pieces);
     }
@@ -101,7 +115,9 @@ final class NodeHeap {
     private List<Bytes> readAll(List<Integer> references, int recordBytes) throws DamageException {
         List<Bytes> records = new ArrayList<>();
         for (int reference : references) {
-            records.addAll(read(reference).split(recordBytes));
+            List<Bytes> more = read(reference).split(recordBytes);
+            budget.spendOnObjects(1L + more.size());
+            records.addAll(more);
             DamageException.require(records.size() <= MAX_RECORDS, "a list of properties is too long");
         }
         return records;
@@ -109,7 +125,7 @@ final class NodeHeap {
 
     Optional<Blocks.Node> findSubnode(int id) throws DamageException {
         if (subnodes == null) {
-            subnodes = blocks.readSubnodes(node);
+            subnodes = blocks.readSubnodes(node, budget);
         }
         return Optional.ofNullable(subnodes.get(id));
     }
@@ -130,6 +146,7 @@ final class NodeHeap {
                 cache.clear();
             }
             block = blocks.read(blockIds.get(index));
+            budget.trySpend(block.size());
             cache.put(index, block);
         }
         return block;

@@ -1,11 +1,14 @@
 package datapunk.lake.formats.outlook.pst;
 
 import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiObject;
+import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.mapi.PropertyNames;
 import java.io.IOException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.commons.io.function.IOConsumer;
 
@@ -25,8 +28,14 @@ public final class PstFile {
      *
      * @param parent the ID of the folder that it is in
      * @param position the offset of its first block, or 0 if that is unknown
+     * @param object gives its content, which is read at the cost of a budget
      */
-    public record Entry(int id, int parent, LongSupplier position, MapiObject object) {
+    public record Entry(int id, int parent, LongSupplier position, Function<ItemBudget, MapiObject> object) {
+        /** Opens its properties. */
+        public MapiProperties open(PropertyNames names, ItemBudget budget) throws IOException {
+            return MapiProperties.open(object.apply(budget), names, budget);
+        }
+
         /** Whether it is a folder. */
         public boolean isFolder() {
             return (id & KIND_BITS) == FOLDER;
@@ -51,7 +60,8 @@ public final class PstFile {
 
     /** Reads the IDs of the named properties, which appointments, contacts and tasks need. */
     public PropertyNames readNames() throws IOException {
-        return PropertyNames.read(get(NAMES).object());
+        var budget = new ItemBudget();
+        return PropertyNames.read(get(NAMES).object().apply(budget), budget);
     }
 
     /** Finds a node by its ID. */
@@ -76,6 +86,6 @@ public final class PstFile {
                 node.readInt(0),
                 node.readInt(3 * header.width()),
                 () -> blocks.findOffset(content.data()),
-                new PstObject(blocks, () -> content));
+                budget -> new PstObject(blocks, () -> content, budget));
     }
 }

@@ -1,5 +1,7 @@
 package datapunk.lake.formats.outlook.pst;
 
+import datapunk.lake.formats.limit.ItemBudget;
+import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiProperties;
 import datapunk.lake.formats.outlook.mapi.MapiProperty;
@@ -16,6 +18,9 @@ public final class PstFolders {
     private static final int STORE = 0x21;
     private static final int ROOT = 0x122;
     private static final int MAX_DEPTH = 100;
+
+    /** Outlook allows 255 characters. Each email repeats the name in its labels. */
+    private static final int MAX_NAME = 1000;
     /** An entry ID has flags and the ID of the mailbox before that of the node. */
     private static final int NODE_OFFSET = 20;
 
@@ -46,10 +51,11 @@ public final class PstFolders {
 
     private static int findSpecialFolder(PstFile file, MapiProperty property) throws IOException {
         try {
-            return MapiProperties.open(file.get(STORE).object(), PropertyNames.NONE)
+            return file.get(STORE)
+                    .open(PropertyNames.NONE, new ItemBudget())
                     .readBytes(property)
                     .readInt(NODE_OFFSET);
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             return 0;
         }
     }
@@ -80,12 +86,14 @@ public final class PstFolders {
         List<String> path = new ArrayList<>(parent.path());
         OptionalInt count;
         try {
-            MapiProperties properties = MapiProperties.open(entry.object(), PropertyNames.NONE);
+            MapiProperties properties = entry.open(PropertyNames.NONE, new ItemBudget());
             if (!isTop) {
-                path.add(properties.readText(MapiProperty.DISPLAY_NAME));
+                String name = properties.readText(MapiProperty.DISPLAY_NAME);
+                DamageException.require(name.length() <= MAX_NAME, "a name is too long");
+                path.add(name);
             }
             count = OptionalInt.of(properties.readNumber(MapiProperty.CONTENT_COUNT));
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             count = OptionalInt.empty();
         }
         boolean isInMailbox = entry.id() == ROOT ? top == 0 || top == ROOT : parent.isInMailbox();

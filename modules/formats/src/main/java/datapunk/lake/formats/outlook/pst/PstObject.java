@@ -1,5 +1,6 @@
 package datapunk.lake.formats.outlook.pst;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiObject;
@@ -26,16 +27,18 @@ final class PstObject implements MapiObject {
 
     private final Blocks blocks;
     private final IOSupplier<Blocks.Node> node;
+    private final ItemBudget budget;
     private @Nullable Loaded loaded;
 
-    PstObject(Blocks blocks, IOSupplier<Blocks.Node> node) {
+    PstObject(Blocks blocks, IOSupplier<Blocks.Node> node, ItemBudget budget) {
+        this.budget = budget;
         this.blocks = blocks;
         this.node = node;
     }
 
     private Loaded load() throws IOException {
         if (loaded == null) {
-            var heap = new NodeHeap(blocks, node.get());
+            var heap = new NodeHeap(blocks, node.get(), budget);
             Map<Integer, Bytes> properties = new HashMap<>();
             for (Bytes property : heap.readRecords(heap.readRoot(NodeHeap.PROPERTIES))) {
                 properties.put(property.readShort(0), property);
@@ -63,9 +66,10 @@ final class PstObject implements MapiObject {
     @Override
     public List<MapiValue> listValues(int id) throws IOException {
         MapiValue list = find(id).orElse(null);
-        Bytes bytes = list == null || (list.type() & MapiValue.MULTIPLE) == 0 ? Bytes.EMPTY : list.read();
+        Bytes bytes = list == null || (list.type() & MapiValue.MULTIPLE) == 0 ? Bytes.EMPTY : list.read(budget);
         List<MapiValue> values = new ArrayList<>();
         for (int i = 1; list != null && bytes.size() > 0 && i <= bytes.readInt(0); i++) {
+            budget.spendOnObjects(1);
             int start = bytes.readInt(4 * i);
             int end = i == bytes.readInt(0) ? bytes.size() : bytes.readInt(4 * i + 4);
             values.add(new MapiValue(list.type() & ~MapiValue.MULTIPLE, bytes.slice(start, end - start)::open));
@@ -92,14 +96,18 @@ final class PstObject implements MapiObject {
 
     /** Opens the subnode whose ID is the start of a value. */
     private MapiObject openSubnode(MapiObject holder, int id) {
-        return new PstObject(blocks, () -> {
-            MapiValue value = holder.find(id).orElseThrow(() -> new DamageException("an attachment is missing"));
-            return load().heap().getSubnode(value.read().readInt(0));
-        });
+        return new PstObject(
+                blocks,
+                () -> {
+                    MapiValue value =
+                            holder.find(id).orElseThrow(() -> new DamageException("an attachment is missing"));
+                    return load().heap().getSubnode(value.read(budget).readInt(0));
+                },
+                budget);
     }
 
     private List<MapiObject> listRows(int table) throws IOException {
         Optional<Blocks.Node> found = load().heap().findSubnode(table);
-        return found.isEmpty() ? List.of() : new PstTable(new NodeHeap(blocks, found.get())).listRows();
+        return found.isEmpty() ? List.of() : new PstTable(new NodeHeap(blocks, found.get(), budget)).listRows(budget);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.outlook.pst;
 
+import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.outlook.mapi.DamageException;
 import datapunk.lake.formats.outlook.mapi.MapiObject;
@@ -33,10 +34,11 @@ final class PstTable {
         }
     }
 
-    List<MapiObject> listRows() throws DamageException {
+    List<MapiObject> listRows(ItemBudget budget) throws DamageException {
         List<MapiObject> rows = new ArrayList<>();
         for (Bytes piece : heap.readPieces(description.readInt(14))) {
             for (Bytes row : piece.split(description.readShort(8))) {
+                budget.spendOnObjects(1);
                 rows.add(id -> findCell(row, id));
             }
         }

@@ -1,4 +1,4 @@
-package datapunk.lake.media.document;
+package datapunk.lake.formats.text;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,20 +8,16 @@ import java.util.HexFormat;
  * Passes on RTF without the data of its pictures and objects, which the parser would hold in memory. Such data is either
  * a long run of hexadecimal digits, of which only the start stays, or binary: {@code \bin3 xyz} becomes {@code \bin }.
  */
-final class RichTextWithoutPictures extends InputStream {
+public final class RichTextWithoutPictures extends InputStream {
     private static final int MAX_HEX_DIGITS = 4096;
     private static final String BINARY = "\\bin";
-
-    /** The parser reports a text only at the next brace, which a truncated file does not have. */
-    private static final String END = "{}";
 
     private final InputStream in;
     private int hexDigits;
     private int matched;
-    private int afterEnd;
 
     /** Reads from a buffered stream. */
-    RichTextWithoutPictures(InputStream in) {
+    public RichTextWithoutPictures(InputStream in) {
         this.in = in;
     }
 
@@ -35,9 +31,7 @@ final class RichTextWithoutPictures extends InputStream {
             skipBinary(next);
             next = ' ';
         }
-        if (next < 0) {
-            return afterEnd < END.length() ? END.charAt(afterEnd++) : -1;
-        }
+
         hexDigits = HexFormat.isHexDigit(next) ? hexDigits + 1 : next == '\r' || next == '\n' ? hexDigits : 0;
         if (next == '\\') {
             matched = matched == 1 ? 0 : 1; // Two backslashes are text.
