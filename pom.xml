@@ -59,6 +59,7 @@
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <playwright.version>1.66.1</playwright.version>
     <archunit.version>1.5.1</archunit.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
@@ -381,6 +382,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
       <dependency>
         <groupId>datapunk.lake</groupId>

@@ -22,6 +22,9 @@ final class CalendarZones {
     private static final int MOST = 1000;
     private static final int LONGEST_NAME = 100;
 
+    /** What comparing a time with one onset of its zone costs the budget. */
+    private static final int ONSET_COST = 8;
+
     private final Map<String, ZoneDefinition> defined = new HashMap<>();
     private final Map<String, Optional<ZoneId>> named = new HashMap<>();
     private final ZonelessTimes times;
@@ -97,7 +100,7 @@ final class CalendarZones {
         }
         ZoneDefinition definition = defined.get(zone);
         if (definition != null) {
-            budget.spend(2L * definition.countOnsets());
+            budget.spend((long) ONSET_COST * definition.countOnsets());
             ZoneOffset offset = ZoneOffset.ofTotalSeconds(definition.offset(local));
             return new Moment(millis(local, offset), time, Optional.of(definition.name(local, budget)));
         }

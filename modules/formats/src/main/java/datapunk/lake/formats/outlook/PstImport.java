@@ -87,7 +87,7 @@ final class PstImport {
         String path = String.join("/", folder.path());
         try {
             return path + ": " + mailbox.open(entry).readSubject();
-        } catch (DamageException _) {
+        } catch (DamageException | LimitException _) {
             return path;
         }
     }

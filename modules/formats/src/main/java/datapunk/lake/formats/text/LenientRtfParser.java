@@ -1,7 +1,11 @@
 package datapunk.lake.formats.text;
 
+import com.rtfparserkit.parser.IRtfListener;
+import com.rtfparserkit.parser.RtfStreamSource;
 import com.rtfparserkit.parser.standard.StandardRtfParser;
 import com.rtfparserkit.rtf.Command;
+import java.io.IOException;
+import java.io.InputStream;
 
 /** Some programs name a code page that does not exist, such as 0. The fonts then say which one applies. */
 public final class LenientRtfParser extends StandardRtfParser {
@@ -10,6 +14,27 @@ public final class LenientRtfParser extends StandardRtfParser {
     private int depth;
     /** The depth of the open group that has a text in two encodings. */
     private int pairDepth = OUTSIDE;
+
+    private LenientRtfParser() {}
+
+    /** Passes on the events of RTF up to its end or its first damage. The parser throws any exception for damage. */
+    public static void read(InputStream rtf, IRtfListener listener) {
+        var parser = new LenientRtfParser();
+        try {
+            parser.parse(new RtfStreamSource(rtf), listener);
+        } catch (IOException | RuntimeException _) {
+            parser.flush();
+        }
+    }
+
+    /** The parser still holds its last few events. They are lost if the damage is among them. */
+    private void flush() {
+        try {
+            processDocumentEnd();
+        } catch (RuntimeException _) {
+            // The listener already has all that can be read.
+        }
+    }
 
     @Override
     public void processGroupStart() {

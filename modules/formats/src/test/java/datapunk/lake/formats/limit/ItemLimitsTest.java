@@ -66,6 +66,7 @@ class ItemLimitsTest {
             open-words.eml           | 1   |
             unknown-charsets.eml     | 1   |
             header-like-lines.eml    | 1   |
+            broken-pair.msg          | 1   |
             binary-length.msg        | 1   |
             nested-pairs.msg         | 1   |
             repeated-parameter.vcf   | 1   |

@@ -1,13 +1,10 @@
 package datapunk.lake.media.document;
 
 import com.rtfparserkit.parser.RtfListenerAdaptor;
-import com.rtfparserkit.parser.RtfStreamSource;
-import com.rtfparserkit.parser.standard.StandardRtfParser;
 import com.rtfparserkit.rtf.Command;
 import com.rtfparserkit.rtf.CommandType;
 import datapunk.lake.bus.media.DocumentSummary.FileType;
 import datapunk.lake.bus.media.DocumentSummary.TextState;
-import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.text.LenientRtfParser;
 import datapunk.lake.formats.text.RichTextWithoutPictures;
 import java.io.BufferedInputStream;
@@ -64,32 +61,17 @@ final class RichTextExtractor extends RtfListenerAdaptor {
     /** Reads a file up to its end, or up to the first damage. */
     static Extraction extract(Path file, int limit) throws IOException {
         var extractor = new RichTextExtractor(new PageCollector(limit));
-        var parser = new LenientRtfParser();
+
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {
             // The parser reports a text only at the next brace, which a truncated file does not have.
             var closed = new SequenceInputStream(
                     new RichTextWithoutPictures(in), new ByteArrayInputStream(new byte[] {'{', '}'}));
-            try {
-                UnpackGuard.wrapFailures(() -> {
-                    parser.parse(new RtfStreamSource(closed), extractor);
-                    return extractor;
-                });
-            } catch (IOException _) {
-                // The parser still holds its last few events.
-                extractor.flush(parser);
-            }
+            LenientRtfParser.read(closed, extractor);
         }
         Extraction read = extractor.pages.cutIf(!extractor.isComplete).finish(FileType.WORD, null);
         return extractor.isComplete || read.state() != TextState.EMPTY
                 ? read
                 : Extraction.withoutText(TextState.DAMAGED);
-    }
-
-    /** Within deeply nested groups, those events could exceed the limit again. */
-    private void flush(StandardRtfParser parser) {
-        if (outer.size() <= MAX_DEPTH / 2) {
-            parser.processDocumentEnd();
-        }
     }
 
     @Override

@@ -1,17 +1,14 @@
 package datapunk.lake.formats.outlook.convert;
 
 import com.rtfparserkit.parser.RtfListenerAdaptor;
-import com.rtfparserkit.parser.RtfStreamSource;
 import com.rtfparserkit.rtf.Command;
 import com.rtfparserkit.rtf.CommandType;
-import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.mail.CompressedRtf;
 import datapunk.lake.formats.outlook.mapi.Bytes;
 import datapunk.lake.formats.text.LenientRtfParser;
 import datapunk.lake.formats.text.RichTextWithoutPictures;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
@@ -42,17 +39,7 @@ final class RichTextBody extends RtfListenerAdaptor {
         byte[] rtf = CompressedRtf.expand(compressed.toArray(), budget);
         budget.check();
         var body = new RichTextBody();
-        var source = new RtfStreamSource(new RichTextWithoutPictures(new ByteArrayInputStream(rtf)));
-        var parser = new LenientRtfParser();
-        try {
-            UnpackGuard.wrapFailures(() -> {
-                parser.parse(source, body);
-                return body;
-            });
-        } catch (IOException _) {
-            // The parser still holds its last few events.
-            parser.processDocumentEnd();
-        }
+        LenientRtfParser.read(new RichTextWithoutPictures(new ByteArrayInputStream(rtf)), body);
         String text = body.text.toString().replace("\0", "").strip();
         return body.isHtml ? new ItemBody("", text) : new ItemBody(text, "");
     }
