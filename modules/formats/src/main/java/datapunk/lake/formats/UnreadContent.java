@@ -94,7 +94,7 @@ public final class UnreadContent {
                     "^\"\\w+\"\\s*:",
                     "This is a JSON fragment that starts in the middle of a record. Import the complete file."),
             new TextPattern(
-                    "^[^\n]{0,2000}[,;\t][^\n ][^\n]{0,2000}\r?\n",
+                    "^(?>[^\n]{0,2000}[,;\t][^\n ])[^\n]{0,2000}\r?\n",
                     "This is a CSV table in an unsupported format." + KEEP));
 
     private UnreadContent() {}

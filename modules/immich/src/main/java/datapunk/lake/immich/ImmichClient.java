@@ -359,7 +359,7 @@ final class ImmichClient {
     }
 
     private static FaultException refused(Server server, Request request, int status) {
-        if (request.path().matches("/assets/.+/.+") && (status == 400 || status == 404)) {
+        if (request.path().matches("/assets/[^/]++/.+") && (status == 400 || status == 404)) {
             return MISSING.exception();
         }
         return switch (status) {

@@ -10,7 +10,7 @@ public final class ErrorText {
     private static final Pattern QUOTED = Pattern.compile(
             "((?:constraint|relation|column|table|index|database|role|user) \"[\\w.-]+\")|(?<![\\p{L}\\d])[\"'“„«»`].*");
 
-    private static final Pattern URL_PATH = Pattern.compile("(\\w+://)(?:[^/\\s]*@)?([^/?\\s]*)\\S*");
+    private static final Pattern URL_PATH = Pattern.compile("(?<!\\w)(\\w++://)(?:[^/\\s]*@)?([^/?\\s]*)\\S*");
     private static final Pattern COORDINATE = Pattern.compile("(?<![\\d.:])\\d{1,3}\\.\\d{3,}(?![\\d]|\\.\\d)");
 
     /** Letters and digits mixed, as in a key but not in a class name or a UUID. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Copies parts into a file for the import. A value that it replaces stays there as {@code X-LAKE-SERVER-NAME}. */
 final class PartWriter {
     private static final String END = "END:VCALENDAR\r\n";
-    private static final Pattern FIRST_LINES = Pattern.compile("(?i)[^\r\n]*[\r\n]+(VERSION:[^\r\n]*[\r\n]+)?");
+    private static final Pattern FIRST_LINES = Pattern.compile("(?i)^[^\r\n]*[\r\n]+(VERSION:[^\r\n]*[\r\n]+)?");
     private static final Pattern STAMP = Pattern.compile("(?i)(?<=[\r\n])DTSTAMP[;:][^\r\n]*+[\r\n]++(?![ \t])");
 
     private final Path path;

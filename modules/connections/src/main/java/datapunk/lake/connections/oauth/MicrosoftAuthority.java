@@ -53,7 +53,7 @@ public record MicrosoftAuthority(RemoteAccount account) {
     /** Returns the address below which the endpoints lie. */
     private URI url() {
         String tenant = client().tenant();
-        return URI.create((tenant.contains("://") ? tenant : PUBLIC_CLOUD + tenant).replaceFirst("/*$", "/"));
+        return URI.create((tenant.contains("://") ? tenant : PUBLIC_CLOUD + tenant).replaceFirst("(?<!/)/*+$", "/"));
     }
 
     private OAuthClient client() {

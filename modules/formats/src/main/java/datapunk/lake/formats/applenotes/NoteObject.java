@@ -17,7 +17,7 @@ record NoteObject(long rowId, Map<String, Object> values) {
     private static final long EPOCH_MILLIS = 978_307_200_000L;
 
     private static final double MAX_SECONDS = 1e11;
-    private static final Pattern NUMBER = Pattern.compile("\\d+$");
+    private static final Pattern NUMBER = Pattern.compile("(?<!\\d)\\d++$");
 
     static NoteObject of(long rowId, Map<String, Object> row) {
         Map<String, Object> values = new HashMap<>();

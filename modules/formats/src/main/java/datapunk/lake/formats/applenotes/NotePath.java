@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  */
 record NotePath(String folder, String title, boolean isDeleted) {
     private static final Pattern TEXT = Pattern.compile(
-            "(?:^|/)(Notes|Recently Deleted)/(?:(.*)/)?([^/]+)/\\3(?:-\\d[-\\d:_TZ]*)?\\.txt$", Pattern.DOTALL);
+            "(?:^|/)(Notes|Recently Deleted)/(?:(.{0,1000})/)?([^/]{1,255}+)/\\3(?:-\\d[-\\d:_TZ]*)?\\.txt$",
+            Pattern.DOTALL);
     private static final Pattern PUNCTUATION = Pattern.compile("[\\p{P}\\p{Z}\\p{C}<>|]");
 
     static Optional<NotePath> parse(String path) {

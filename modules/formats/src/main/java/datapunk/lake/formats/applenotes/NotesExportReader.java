@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * without a text becomes a note with only its title. The export has no IDs, so the key is the creation time as written.
  */
 public final class NotesExportReader implements FormatReader {
-    private static final Pattern IN_TRASH = Pattern.compile("iCloud Notes[^/]*/Recently Deleted/");
+    private static final Pattern IN_TRASH = Pattern.compile("iCloud Notes[^/]{0,255}+/Recently Deleted/");
     private static final int MAX_BYTES = 4 * NoteBuilder.MAX_TEXT;
 
     @Override

@@ -19,8 +19,8 @@ import java.util.zip.ZipInputStream;
 /** Joins the texts of a privacy export to the rows of its table, by title. It holds titles and file names, up to a limit. */
 final class NotesSurvey implements ExportFiles.Survey {
     private static final int MAX_ENTRIES = 200_000;
-    private static final Pattern INNER_ZIP = Pattern.compile("iCloud[^/]*Not[^/]*\\.zip$");
-    private static final Pattern TABLE = Pattern.compile("(?:^|/)Notes Details[^/]*\\.csv$");
+    private static final Pattern INNER_ZIP = Pattern.compile("iCloud[^/]{0,40}Not[^/]{0,100}\\.zip$");
+    private static final Pattern TABLE = Pattern.compile("(?:^|/)Notes Details[^/]{0,255}\\.csv$");
     /** The most that is unpacked of a zip within the download, as a guard against decompression bombs. */
     private static final long MAX_INNER_BYTES = 50L << 30;
 

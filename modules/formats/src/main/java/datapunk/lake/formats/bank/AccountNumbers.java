@@ -1,6 +1,7 @@
 package datapunk.lake.formats.bank;
 
 import datapunk.lake.model.MaskedNumber;
+import datapunk.lake.model.text.WordPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,13 +29,13 @@ final class AccountNumbers {
             Pattern.compile("\\d{12,}+|" + GROUPED_NUMBER + "|" + PARTLY_HIDDEN_CARD);
 
     private static final Pattern LABELLED =
-            Pattern.compile("(?i)\\b(?:kontonummer|konto|kto|account|acct|a/c|card|kartennummer|karte)"
+            WordPattern.compile("(?i)\\b(?:kontonummer|konto|kto|account|acct|a/c|card|kartennummer|karte)"
                     + "\\.?(?:[ -]?(?:nr|no|number)\\.?)?[ :#]{0,3}(?<number>\\d(?:-?\\d){5,30})");
 
     /** Each label contains one of these. */
     private static final List<String> LABEL_STEMS = List.of("konto", "kto", "acc", "a/c", "card", "karte");
 
-    private static final Pattern SHORT_NUMBER = Pattern.compile("\\d{7,}+(?![.,]\\d\\d\\b)");
+    private static final Pattern SHORT_NUMBER = WordPattern.compile("\\d{7,}+(?![.,]\\d\\d\\b)");
 
     private AccountNumbers() {}
 

@@ -22,7 +22,7 @@ record BankAccount(String label, String bank, String secret) {
     private static final Map<String, Integer> BANK_LENGTHS =
             Map.of("DE", 8, "PL", 8, "AT", 5, "CH", 5, "FR", 5, "LI", 5, "BE", 3, "LU", 3, "SE", 3, "FI", 3);
 
-    private static final Pattern BANK_AND_NUMBER = Pattern.compile("([A-Z\\d]{5,11})/(.*\\d{4}.*)");
+    private static final Pattern BANK_AND_NUMBER = Pattern.compile("([A-Z\\d]{5,11})/((?>.*?\\d{4}).*+)");
 
     static BankAccount named(String name) {
         return new BankAccount(name, "", "");

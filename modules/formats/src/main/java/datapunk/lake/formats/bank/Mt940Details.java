@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Brandt}. Dutch banks name them, as in {@code /NAME/Ida Brandt/REMI/Rent}. Others write free text.
  */
 final class Mt940Details {
-    private static final Pattern NUMBERED = Pattern.compile("\\s*(\\d{3})?\\s*([?>~^<])\\d\\d");
+    private static final Pattern NUMBERED = Pattern.compile("\\s*+(\\d{3})?\\s*+([?>~^<])\\d\\d");
     private static final Pattern NAMED = Pattern.compile(
             "/(EREF|PREF|MARF|CSID|BENM|ORDP|NAME|ADDR|REMI|ISDT|TRTP|IBAN|BIC|CNTP|RTRN|PURP|ULT[BCD]|SVCL|ACCW)(?=/)");
     private static final Pattern SEPA_LABEL = Pattern.compile("(?=(?:[EKM]REF|CRED|DEBT|SVWZ|ABW[AE])\\+)");

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Mt940Reader extends StatementReader {
     private static final Pattern FIELD = Pattern.compile(
             "(?:.*\\{4:)?[\\s\\p{Cntrl}]*:(13D?|2[01]|25P?|28[CD]?|34F|6[02][FM]?|6[145]|86|90[CD]|NS):");
-    private static final Pattern END = Pattern.compile("-(}.*|X{3}|\\p{Cntrl}*)\\s*|\\{1:.*");
-    private static final Pattern STATEMENT =
-            Pattern.compile("(?s)(?:^|[\\r\\n{:\\x01]):2[05]:.*?[\\r\\n]:(?:6[02][FM]?:[CD] ?\\d{6}|61:\\d{6}|34F:)");
+    private static final Pattern END = Pattern.compile("-(}.*+|X{3}|\\p{Cntrl}*+)\\s*+|\\{1:.*");
+    private static final Pattern STATEMENT = Pattern.compile(
+            "(?s)(?:^|[\\r\\n{:\\x01]):2[05]:.{0,2000}?[\\r\\n]:(?:6[02][FM]?:[CD] ?\\d{6}|61:\\d{6}|34F:)");
     private static final Pattern BALANCE = Pattern.compile("([CD]) ?\\d{6}([A-Z]{3})? ?(\\d{1,18}(?:[,.]\\d{0,6})?)");
     private static final Pattern ENTRY =
             Pattern.compile("(?<value>\\d{6})(?<booked>\\d{4})? *(?<side>[RE]?[CD])[A-Z]? ?"

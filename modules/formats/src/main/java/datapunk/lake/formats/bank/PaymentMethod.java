@@ -1,5 +1,6 @@
 package datapunk.lake.formats.bank;
 
+import datapunk.lake.model.text.WordPattern;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,13 +17,13 @@ enum PaymentMethod {
     OTHER("");
 
     /** Words that name the method even in a free text, where "Cash" or "Visa" may be part of anything. */
-    private static final Pattern CERTAIN = Pattern.compile(
+    private static final Pattern CERTAIN = WordPattern.compile(
             "\\b(atm|pos|direct debit|standing order|debit card|card payment|geldautomat|kartenzahlung|lastschrift|dauerauftrag)\\b");
 
     private final Pattern words;
 
     PaymentMethod(String words) {
-        this.words = Pattern.compile(words);
+        this.words = WordPattern.compile(words);
     }
 
     /** Finds the method in the code or word that a bank has for the type of a payment. */

@@ -22,8 +22,8 @@ record WrittenAmount(String digits, Sign sign, String currency) {
             Pattern.compile("(\\D*?)((?:\\d|(?<!\\p{L})[.,](?=\\d))(?:[\\d.,]|[ '’](?=\\d{3}))*+)(\\D*)");
     private static final Pattern WITH_EXPONENT = Pattern.compile("-?\\d([.,]\\d+)?[eE][-+]?0?\\d");
     private static final Pattern WORD = Pattern.compile("[-+()]|[^-+() .]+");
-    private static final Pattern WITH_POINT = Pattern.compile("(\\d*|\\d{1,3}(,\\d{2,3})*,\\d{3})(\\.\\d*)?");
-    private static final Pattern WITH_COMMA = Pattern.compile("(\\d*|\\d{1,3}(\\.\\d{3})+)(,\\d*)?");
+    private static final Pattern WITH_POINT = Pattern.compile("(\\d*|\\d{1,3}(,\\d{2,3}){0,20},\\d{3})(\\.\\d*)?");
+    private static final Pattern WITH_COMMA = Pattern.compile("(\\d*|\\d{1,3}(\\.\\d{3}){1,20})(,\\d*)?");
     private static final Set<String> DEBITS =
             Set.of("dr", "db", "d", "s", "debit", "debet", "dbit", "soll", "af", "belastung", "out");
     private static final Set<String> CREDITS =

@@ -36,7 +36,7 @@ final class PassArchive {
 
     private static final int ENTRY_SIGNATURE = 0x504b0102;
 
-    private static final Pattern STRINGS = Pattern.compile("(?:.*/)?([^/]+)\\.lproj/pass\\.strings");
+    private static final Pattern STRINGS = Pattern.compile("^(?:.*/)?([^/]+)\\.lproj/pass\\.strings");
     private static final Pattern TRANSLATION = Pattern.compile(
             "(?m)^[ \\t]*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([\\w.-]++))\\s*+=\\s*+\"((?:[^\"\\\\]++|\\\\.)*+)\"");
     private static final List<String> LANGUAGES = List.of("base", "de", "en");

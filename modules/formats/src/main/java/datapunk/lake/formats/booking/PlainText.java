@@ -1,5 +1,6 @@
 package datapunk.lake.formats.booking;
 
+import datapunk.lake.model.text.WordPattern;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +12,7 @@ final class PlainText {
     private static final int MAX_LENGTH = 1000;
     private static final Pattern TAG = Pattern.compile("</?[a-zA-Z][^<>]{0,2000}+>");
     private static final Pattern LINK =
-            Pattern.compile("(?i)(?:\\b[a-z]{2,10}://|\\bwww\\.|(?<![\\w.-])[\\w.-]{1,200}\\.[a-z]{2,10}[/?])\\S*");
+            WordPattern.compile("(?i)(?:\\b[a-z]{2,10}://|\\bwww\\.|(?<![\\w.-])[\\w.-]{1,200}\\.[a-z]{2,10}[/?])\\S*");
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cc}]+");
     private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]+");
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class WalletPass {
     private static final String[] FRONT = {"headerFields", "primaryFields", "secondaryFields", "auxiliaryFields"};
     private static final Pattern REFERENCE_KEY = Pattern.compile(
-            "pnr|.*recordlocator|recloc|filekey|auftragsnummer"
+            "pnr|^.*recordlocator|recloc|filekey|auftragsnummer"
                     + "|(booking|buchungs?|confirmation|reservation|reservierungs|order)(code|id|no|nr|number|nummer|ref|reference)");
 
     /** The start of a boarding pass's barcode (IATA 792): the reference, both airports, the airline and the flight. */

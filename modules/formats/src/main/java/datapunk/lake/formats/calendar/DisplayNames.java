@@ -26,7 +26,7 @@ final class DisplayNames {
             Pattern.compile("\\(?(?:utc|gmt) ?(?:([-+\u2212]) ?([01]?[0-9])(?:[:.]?([0-5][0-9]))?)?(?:\\)|$| )");
     private static final Pattern ACCENTS = Pattern.compile("[\\u0300-\\u036f]|\\p{Cf}");
     private static final Pattern COMMAS = Pattern.compile("[,\u060c\u1363\u3001]");
-    private static final Pattern NORTH_AMERICA = Pattern.compile("\\(.+\\)|[ck]anad");
+    private static final Pattern NORTH_AMERICA = Pattern.compile("\\(.{1,200}\\)|[ck]anad");
     private static final List<Line> LINES = lines();
 
     /** A zone, and whether it is a guess because no place in the name was recognised. */

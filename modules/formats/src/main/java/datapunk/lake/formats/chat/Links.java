@@ -19,7 +19,7 @@ public final class Links {
 
     /** From the marked place to the middle of the map. */
     private static final List<Pattern> COORDINATES = Stream.of(
-                    "yandex\\.[^ ]*?[?&](?:pt|ll)=" + LON + "," + LAT,
+                    "yandex\\.[^ ]{0,2000}?[?&](?:pt|ll)=" + LON + "," + LAT,
                     "!3d" + LAT + "!4d" + LON,
                     "[?&]m?lat(?:itude)?=" + LAT + "&m?(?:lon|lng|longitude)=" + LON,
                     "(?:[=:/]|pos\\.)[+ (]?" + LAT + "[,~_][+ ]?" + LON,

@@ -15,7 +15,7 @@ public final class ZoneText {
     private static final Pattern OFFSET = Pattern.compile(
             "(?i)(?:UTC|GMT)? ?([+\\-\u2212]|(?=\\d\\d?:))(\\d\\d?(?=:|$)|\\d\\d):?(00|15|30|45)?(?::00)?");
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,8}([.,]\\d{1,2})?");
-    private static final Pattern REGION = Pattern.compile("[A-Za-z]+(?:/[A-Za-z0-9_+-]+)+");
+    private static final Pattern REGION = Pattern.compile("(?<![A-Za-z])[A-Za-z]++(?:/[A-Za-z0-9_+-]++)++");
 
     private static final int QUARTER_HOUR = 900;
     private static final int MAX_SECONDS = 14 * 3600;

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  */
 record ColumnName(String text) {
     private static final Pattern WORD = Pattern.compile("\\p{Lu}?\\p{Ll}+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
-    private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
+    private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]{0,200}+)[)\\]]");
     private static final Pattern ZONE = Pattern.compile(
-            "(?:UTC|GMT) ?[+\\-\u2212]\\d[\\d:]*|[A-Za-z]+/[A-Za-z_/-]+|(?<![A-Za-z])[A-Z]{3,5}(?![A-Za-z])");
+            "(?:UTC|GMT) ?[+\\-\u2212]\\d[\\d:]*|(?<![A-Za-z])[A-Za-z]++/[A-Za-z_/-]+|(?<![A-Za-z])[A-Z]{3,5}(?![A-Za-z])");
     private static final Pattern LOCAL = Pattern.compile("local|lokal|ortszeit|местн|місцев|mistni|yerel|現地|当地|本地|현지");
     private static final Set<String> UTC = Set.of("utc", "gmt", "zulu", "z");
     private static final Set<String> QUALIFIERS = Set.of(

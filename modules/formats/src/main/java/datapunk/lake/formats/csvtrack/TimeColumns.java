@@ -18,7 +18,7 @@ final class TimeColumns {
     private static final int ROWS = 50;
     private static final Pattern CLOCK = Pattern.compile("(?i)\\d\\d?:\\d\\d(:\\d\\d([.,]\\d+)?)?\\s*[a-z. ]{0,6}");
     private static final Pattern DURATION = Pattern.compile("dur|dauer|elapsed|pace|moving|total|lap|split");
-    private static final Pattern WRITTEN = Pattern.compile("\\d{1,4}\\D.*\\d\\D+\\d.*|\\D+\\d.*\\d{4}.*");
+    private static final Pattern WRITTEN = Pattern.compile("\\d{1,4}\\D(?>.*?\\d\\D++\\d).*+|\\D++\\d(?>.*?\\d{4}).*+");
 
     private enum Kind {
         TIMESTAMP,

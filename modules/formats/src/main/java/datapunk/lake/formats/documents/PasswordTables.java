@@ -1,5 +1,6 @@
 package datapunk.lake.formats.documents;
 
+import datapunk.lake.model.text.WordPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,7 @@ public final class PasswordTables {
     private static final Pattern COMPANION = Pattern.compile(
             "(?i)((web ?)?(site|seite)|url|user|(be)?nutzer|login|account|konto|e-?mail|service|dienst|anbieter"
                     + "|name|host|server|system|app|network|ssid|identifiant|utilisateur|usuario)s?([-_ ]?(name|id|address))?:?");
-    private static final Pattern TOPIC = Pattern.compile(
+    private static final Pattern TOPIC = WordPattern.compile(
             "(?i)\\b(reset|changed?|forgot(ten)?|lost|update|expired|policy|manager|.{1,2}ndern|vergessen|zur.{1,2}cksetzen)\\b");
     private static final Pattern SENTENCE = Pattern.compile("(?i)\\p{L}{4}[.!]\\s*$|, (and|or) |( \\p{L}++){5}");
     private static final Pattern DECORATION = Pattern.compile("[\"*`]");

@@ -31,7 +31,7 @@ public final class AlbumListReader implements FormatReader {
     private static final Pattern HEADER =
             Pattern.compile("(?:\u00ef\u00bb\u00bf)?\"?(imgName|imageName|Images)\"?(?:[\\r\\n]|$)");
     private static final Pattern FOLDER = Pattern.compile("(?:^|/)(?:Albums|Memories)/[^/]+\\.csv$");
-    private static final Pattern EXPORT = Pattern.compile("(?i)icloud[^/]*/[^/]+/[^/]+\\.csv$");
+    private static final Pattern EXPORT = Pattern.compile("(?i)icloud[^/]{0,255}+/[^/]{1,255}+/[^/]{1,255}\\.csv$");
     private static final Map<String, String> BUILT_IN = Map.of(
             "Hidden", ICloudPhotos.HIDDEN, "Favorites", ICloudPhotos.FAVOURITES, "Favourites", ICloudPhotos.FAVOURITES);
 

@@ -83,7 +83,7 @@ final class HealthConnect {
             61=skiing 62=snowboarding 63=snowshoeing 64=soccer 65=softball 66=squash 68=stair_climbing
             69=stair_machine 70=strength_training 71=stretching 72=surfing 73=open_water_swimming 74=pool_swimming
             75=table_tennis 76=tennis 78=volleyball 79=walking 80=water_polo 81=weightlifting 83=yoga""";
-    private static final Map<String, String> SPORTS = Pattern.compile("(\\d+)=(\\w+)")
+    private static final Map<String, String> SPORTS = Pattern.compile("(?<!\\d)(\\d++)=(\\w+)")
             .matcher(EXERCISE_TYPES)
             .results()
             .collect(Collectors.toUnmodifiableMap(type -> type.group(1), type -> type.group(2)));

@@ -26,7 +26,7 @@ public final class WebhookExample {
     private static final int MOST_FIELDS = 300;
     private static final int LONGEST_POINTER = 180;
     private static final int MOST_COLUMNS = 16;
-    private static final Pattern IN_LIST = Pattern.compile("(.+?)/0/.+");
+    private static final Pattern IN_LIST = Pattern.compile("(?s)(.+?)/0/.+");
     private static final Map<String, List<String>> MORE_NAMES = Map.of(
             "battery", List.of("batterylevel", "batterypercent"),
             "temperature", List.of("temp"),

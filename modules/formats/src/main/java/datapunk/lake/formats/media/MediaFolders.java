@@ -20,8 +20,8 @@ public final class MediaFolders {
             + "|\\.Trash(?:es|-\\d+)?|\\.local/share/Trash|\\.dtrash|Recently Deleted)/|\\.trashed-\\d+-[^/]+$)");
 
     /** The folders of iCloud Photos. Apple translates the name of each part, but keeps the word "iCloud" in it. */
-    private static final Pattern ICLOUD =
-            Pattern.compile("(?:(?:^|/)(?:Photos|Recently Deleted)|iCloud[^/]*(?:/[^/]+)?)/[^/]+$");
+    private static final Pattern ICLOUD = Pattern.compile(
+            "(?:(?:^|/)(?:Photos|Recently Deleted)|iCloud[^/]{0,255}+(?:/[^/]{1,255}+)?)/[^/]{1,255}+$");
 
     private MediaFolders() {}
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 record Body(Kind kind, String text, String detail, boolean isEdited) {
     private static final int MAX_MARKER = 400;
     private static final int MAX_WORDS = 80;
-    private static final Pattern IPHONE_FILE = Pattern.compile("<\\s*([^<>:：]{1,30})[:：]\\s*([^<>/]+\\.\\w{1,8})\\s*>");
+    private static final Pattern IPHONE_FILE =
+            Pattern.compile("<\\s*([^<>:：]{1,30})[:：]\\s*+([^<>/]+\\.\\w{1,8})\\s*>");
     private static final Pattern ANDROID_FILE = Pattern.compile("([^/]+\\.\\w{1,8}) ?[(（<]([^()<>]{2,40})[)）>]");
     private static final Pattern GENERATED_NAME = Pattern.compile("[A-Z]{3}-\\d{8}-WA\\d+|\\d{8}-[A-Z]{3,}-\\d{4}-");
     private static final Pattern POLL =

@@ -14,14 +14,14 @@ final class ChatName {
     private static final String APP = "(?:WhatsApp|واتساب|واتس ?اب|واتساپ)";
     private static final String WITH =
             "(?:with|mit|con|com|avec|met|med|amb|cu|dengan|với|z|ze|s|se|sa|с|со|з|із|με|مع|با|עם|กับ)";
-    private static final Pattern EXTENSION = Pattern.compile("(?i)(?: ?\\(\\d{1,2}\\))?(?:\\.(?:txt|zip|gz))*$");
+    private static final Pattern EXTENSION = Pattern.compile("(?i)(?: ?\\(\\d{1,2}\\))?(?:\\.(?:txt|zip|gz)){0,5}$");
     private static final List<Pattern> TEMPLATES = Stream.of(
-                    ".*?" + APP + "[ -]?(?:Chat|keskustelu|csevegés) ?[-–:_] (.+)",
-                    ".*?" + APP + "(?:[ -]\\p{L}+)?? " + WITH + " (?:контактом |uživatelem |používateľom )?(.+)",
-                    APP + "-keskustelu (?:henkilön )?(.+) kanssa",
-                    "(.+) (?:ile|के साथ) " + APP + " .+",
-                    "(.+?) ?(?:との|님과의|과의|와의) ?" + APP + ".*",
-                    "[与與和] ?(.+?) ?的 ?" + APP + ".*")
+                    "^.{0,255}?" + APP + "[ -]?(?:Chat|keskustelu|csevegés) ?[-–:_] (.+)",
+                    "^.{0,255}?" + APP + "(?:[ -]\\p{L}+)?? " + WITH + " (?:контактом |uživatelem |používateľom )?(.+)",
+                    APP + "-keskustelu (?:henkilön )?(.{1,255}) kanssa",
+                    "^(.{1,255}) (?:ile|के साथ) " + APP + " .+",
+                    "^(.{1,255}?) ?(?:との|님과의|과의|와의) ?" + APP + ".*",
+                    "[与與和] ?(.{1,255}?) ?的 ?" + APP + ".*")
             .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE))
             .toList();
     private static final Pattern COPY = Pattern.compile("(.+?)(?:[ -]\\d{1,2}| - Copy| copy(?: \\d+)?)");

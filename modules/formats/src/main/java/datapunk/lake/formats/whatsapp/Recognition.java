@@ -2,6 +2,7 @@ package datapunk.lake.formats.whatsapp;
 
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
+import datapunk.lake.model.text.WordPattern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +15,11 @@ final class Recognition {
     private static final int MAX_ENTRIES = 200;
     private static final int CERTAINTY = 80;
     private static final Pattern LOG_WORD =
-            Pattern.compile("\\b(?:INFO|WARN(?:ING)?|ERROR|DEBUG|TRACE|FATAL|NOTICE|CRITICAL|SEVERE|VERBOSE|LOG)\\b"
+            WordPattern.compile("\\b(?:INFO|WARN(?:ING)?|ERROR|DEBUG|TRACE|FATAL|NOTICE|CRITICAL|SEVERE|VERBOSE|LOG)\\b"
                     + "|(?i:^(?:info(?:rmation)?|warn(?:ing)?|err(?:or)?|debug|trace|fatal|notice|critical|status|success|failed|fehler|warnung)$)"
                     + "|\\[\\d+]|^\\[|=|\\w[_/\\\\]\\w|[a-z]\\.[a-zA-Z]{2}|^\\d+(?:\\.\\d+){3}| - ");
     private static final Pattern PROGRAM = Pattern.compile(
-            "[a-z][\\w.-]*|[A-Z]{2,}|(?:[A-Z][a-z]+){2,}|(?i:server|client|system|backup|service|database)");
+            "[a-z][\\w.-]*|[A-Z]{2,}|(?:[A-Z][a-z]++){2,}+|(?i:server|client|system|backup|service|database)");
 
     private final Set<String> names = new HashSet<>();
     private int entries;

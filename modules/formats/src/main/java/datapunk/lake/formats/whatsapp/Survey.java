@@ -25,7 +25,7 @@ final class Survey {
     private static final int MAX_SENDERS = 10_000;
 
     private static final int TITLE_SENDERS = 5;
-    private static final Pattern SENTENCE = Pattern.compile("(.+?)(?: \\p{Ll}+){3,}");
+    private static final Pattern SENTENCE = Pattern.compile("(.{1,255}?)(?: \\p{Ll}++){3,}+");
 
     private final DateOrders dates = new DateOrders();
     /** By the name as it is written. */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The rows of a sheet as CSV in UTF-8, with the values of formulas, and with dates in ISO 8601. */
 final class SheetCsv extends InputStream {
     /** Parts of a number format that are shown as they are, or name a colour or a locale. */
-    private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\\\.|[_*].|\\[(?![hms]+])[^]]*]|general");
+    private static final Pattern LITERALS =
+            Pattern.compile("\"[^\"]*\"|\\\\.|[_*].|\\[(?![hms]++])[^]]{0,255}+]|general");
 
     private static final String DAMAGED = "a sheet is damaged or has cells of an unsupported type";
 

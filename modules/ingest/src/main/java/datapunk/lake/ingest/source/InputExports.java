@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Groups the inputs of an import into exports: the loose files of a folder, the zip parts of a Takeout, or one archive. */
 public final class InputExports {
-    private static final Pattern TAKEOUT_PART = Pattern.compile("(?i)(takeout-\\d{8}T\\d{6}Z)-[^/]*\\.zip$");
+    private static final Pattern TAKEOUT_PART = Pattern.compile("(?i)(takeout-\\d{8}T\\d{6}Z)-[^/]{0,255}\\.zip$");
     private final List<InputPath> inputs;
     private final Runnable checkCancelled;
     private final Map<String, ExportFiles> exports = new HashMap<>();

@@ -1,5 +1,6 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.model.text.WordPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -62,19 +63,19 @@ final class OrdinaryText {
 
     private static final Pattern WEAK_NAME = Pattern.compile("(?i)(?:^|[\\s(])(?:ticket|session|signature)$");
     private static final Pattern WEAK_CODE =
-            Pattern.compile("(?iU)\\b(?:the|this|der|le|ce|el|este|il|questo|de|deze|o) c[oó]d");
+            WordPattern.compile("(?iU)\\b(?:the|this|der|le|ce|el|este|il|questo|de|deze|o) c[oó]d");
     private static final Pattern INDIAN_ADDRESS =
-            Pattern.compile("(?i)\\b(?:india|bharat|postal|post office|district|dist"
+            WordPattern.compile("(?i)\\b(?:india|bharat|postal|post office|district|dist"
                     + "|taluk|nagar|marg|pradesh|karnataka|maharashtra|kerala|tamil nadu|gujarat|rajasthan|bengal|punjab|haryana"
                     + "|telangana|bihar|odisha|assam|goa|delhi|mumbai|bangalore|bengaluru|chennai|kolkata|hyderabad|pune|ahmedabad"
                     + "|jaipur|lucknow|kochi|noida|gurgaon|gurugram)\\b");
-    private static final Pattern AFTER_PIN = Pattern.compile("(?i)\\bpin(?: is)?\\W+$");
+    private static final Pattern AFTER_PIN = WordPattern.compile("(?i)\\bpin(?: is)?\\W+$");
     private static final Pattern BANKING =
-            Pattern.compile("(?i)card|karte|carte|tarjeta|carta|visa|amex|\\b(?:atm|upi|sim|my|your|login)\\W+pin");
+            WordPattern.compile("(?i)card|karte|carte|tarjeta|carta|visa|amex|\\b(?:atm|upi|sim|my|your|login)\\W+pin");
     private static final Pattern FILE_NAME_END =
-            Pattern.compile("(?i)(?:_\\w+)?\\.(?:jpe?g|png|gif|webp|heic|mp[34]|mov|m4a|aac|wav|ogg|opus)\\b");
+            WordPattern.compile("(?i)(?:_\\w+)?\\.(?:jpe?g|png|gif|webp|heic|mp[34]|mov|m4a|aac|wav|ogg|opus)\\b");
     private static final Pattern NUMBER_LABEL =
-            Pattern.compile("(?iU)(?:\\b(?:order|invoice|tracking|parcel|package|shipment"
+            WordPattern.compile("(?iU)(?:\\b(?:order|invoice|tracking|parcel|package|shipment"
                     + "|consignment|reference|ref|booking|reservation|confirmation|customer|member|serial|imei|ticket|case|receipt"
                     + "|transaction|policy|contract|item|bestell|auftrag|rechnung|sendung|paket|kunden|buchung|vertrag|serien|referenz"
                     + "|vorgang|commande|facture|colis|suivi|pedido|factura|envío|seguimiento|ordine|fattura|spedizione)\\w*"

@@ -26,7 +26,7 @@ record Card(
         String uid,
         boolean sharesUid,
         OptionalDouble revised) {
-    private static final Pattern PHONE = Pattern.compile("(?:.*: )?(\\+?[\\d ()/.-]{6,30})");
+    private static final Pattern PHONE = Pattern.compile("^(?:.*: )?(\\+?[\\d ()/.-]{6,30})");
     private static final Pattern DATE = Pattern.compile("(?:\\d{4}|-)-\\d\\d-\\d\\d");
     private static final String BIRTHDAY = "Birthday: ";
     private static final Pattern NOT_DIGITS = Pattern.compile("\\D+");

@@ -34,7 +34,7 @@ final class SafeHtml {
     private static final String ADDRESS = "data-remote";
     private static final Pattern LOADABLE = Pattern.compile("(?i)(?:https?:)?//[^/\\\\\\s]");
     private static final Pattern PIXEL = Pattern.compile("\\s*[01](?:px)?\\s*");
-    private static final Pattern LINK = Pattern.compile("(?is)\\s*(?:https?://|mailto:|tel:).*");
+    private static final Pattern LINK = Pattern.compile("(?is)^\\s*+(?:https?://|mailto:|tel:).*");
     private static final Pattern REMOTE = Pattern.compile("(?i)(?:https?:|ftp:|//)");
     private static final Pattern REMOTE_CSS = Pattern.compile("(?i)url\\([\\s'\"]{0,9}(?:https?:|//)");
     private static final Pattern DATA = Pattern.compile("(?i)data:[^,]{0,99};base64,");

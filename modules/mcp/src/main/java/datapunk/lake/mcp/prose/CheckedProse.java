@@ -1,5 +1,6 @@
 package datapunk.lake.mcp.prose;
 
+import datapunk.lake.model.text.WordPattern;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -35,11 +36,11 @@ public final class CheckedProse {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}&&[^\\n\\u200c\\u200d]]");
 
     /** A link could carry the user's data to a stranger. A name such as booking.com has no path, and stays. */
-    private static final Pattern LINK = Pattern.compile(
+    private static final Pattern LINK = WordPattern.compile(
             "(?i)(?:(?<![a-z])(?:[a-z]{2,20}:)?//|\\bwww\\.|\\b(?:mailto|data|javascript|https?):"
                     + "|(?<![\\w.-])[\\w.-]{1,250}\\.[a-z]{2,20}(?::\\d+)?[/?](?=\\w))[^\\s<>\"]*[^\\s<>\"'.,;:!?)\\]]");
 
-    private static final Pattern CITATIONS = Pattern.compile(
+    private static final Pattern CITATIONS = WordPattern.compile(
             "[\\[【]\\s?[rR]?\\d{1,4}(?:[,;]\\s?[rR]?\\d{1,4}){0,50}\\s?[]】]|\\(r\\d{1,4}(?:[,;]\\s?r\\d{1,4}){0,50}\\)|\\br\\d{1,4}\\b");
     private static final Pattern REFERENCE = Pattern.compile("[rR]?\\d+");
 

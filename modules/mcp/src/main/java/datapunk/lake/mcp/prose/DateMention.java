@@ -1,5 +1,6 @@
 package datapunk.lake.mcp.prose;
 
+import datapunk.lake.model.text.WordPattern;
 import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
@@ -39,9 +40,8 @@ record DateMention(int start, int end, List<List<String>> readings) {
                     MONTH + "\\s(?<day>\\d\\d?)" + ORDINAL + "(?:" + TO + "(?<other>\\d\\d?)" + ORDINAL + ")?" + YEAR,
                     CLOCK + ":(?<minute>[0-5]\\d)(?::\\d\\d)?(?:\\s?" + HALF + ")?",
                     CLOCK + "(?:\\.(?<minute>[0-5]\\d))?\\s?(?:" + HALF + "|Uhr\\b)")
-            .map(form -> Pattern.compile(
-                    (form.startsWith(MONTH) ? "\\b" : "(?<!\\d|\\d[.,:])") + form + "(?!\\d)",
-                    Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE))
+            .map(form -> WordPattern.compile(
+                    "(?iu)" + (form.startsWith(MONTH) ? "\\b" : "(?<!\\d|\\d[.,:])") + form + "(?!\\d)"))
             .toList();
 
     /** Lists the mentions of a text in order. They do not overlap. */

@@ -1,5 +1,6 @@
 package datapunk.lake.media.document;
 
+import datapunk.lake.model.text.WordPattern;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -52,10 +53,10 @@ final class DateSuggestion {
             new Form(MONTH + " ?" + ORDINAL + "(?:, ?| )" + YEAR, DateSuggestion::read));
 
     private static final Pattern OWN_LABEL =
-            Pattern.compile("(?:\\bdated?(?: of issue)?|\\bissued(?: on)?|datum|, den)[: ]*$");
-    private static final Pattern OTHER_LABEL = Pattern.compile(
+            WordPattern.compile("(?:\\bdated?(?: of issue)?|\\bissued(?: on)?|datum|, den)[: ]*$");
+    private static final Pattern OTHER_LABEL = WordPattern.compile(
             "(?:\\b(?:born|dob|due|until|geb|geboren|fällig|bis|nr|no|version|number)\\b|birth|expir|geburts|fälligkeit|nummer)"
-                    + "[\\p{L}.-]*(?: (?:date|on|by|am|zum|datum))?[.: ]*$");
+                    + "[\\p{L}.-]{0,40}(?: (?:date|on|by|am|zum|datum))?[.: ]*+$");
 
     private record Form(Pattern pattern, Function<MatchResult, Optional<LocalDate>> reader) {
         /** A date is not a part of a longer number or word. */

@@ -129,7 +129,7 @@ final class OcrSettings {
                 installed =
                         Files.readAllLines(scratch.path().resolve(DocumentTools.OUTPUT), StandardCharsets.ISO_8859_1)
                                 .stream()
-                                .filter(line -> line.matches("(?!osd|equ)[a-z]{3}(_[a-z]+)*"))
+                                .filter(line -> line.matches("(?!osd|equ)[a-z]{3}(?:_[a-z]++)*+"))
                                 .toList();
             }
         }

@@ -25,7 +25,7 @@ record PageRecogniser(DocumentTools tools, Path folder, String languages) {
     private static final int PAGE_PIXELS = 3500;
 
     private static final int SURE = 60;
-    private static final Pattern WORD_CONFIDENCE = Pattern.compile("(?m)^5(?:\t\\d+){9}\t(\\d+)[.\\d]*\t\\S");
+    private static final Pattern WORD_CONFIDENCE = Pattern.compile("(?m)^5(?:\t\\d+){9}\t(\\d++)[.\\d]*+\t\\S");
     private static final Pattern ROTATION = Pattern.compile("Rotate: (90|180|270)");
     private static final Pattern PGM_HEADER = Pattern.compile("P5\\s(\\d{1,4})\\s(\\d{1,4})\\s255\\s");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]{3,}+");

@@ -19,7 +19,7 @@ final class VideoFilters {
 
     private static final int MAX_DESCRIPTION_BYTES = 1 << 20;
     private static final Pattern STREAM = Pattern.compile("(?m)^ +Stream #0:\\S+ Video: .*");
-    private static final Pattern HDR = Pattern.compile("(\\w+)/(\\w+)/(smpte2084|arib-std-b67)");
+    private static final Pattern HDR = Pattern.compile("(?<!\\w)(\\w++)/(\\w++)/(smpte2084|arib-std-b67)");
 
     /** White is 203 cd/m² (ITU-R BT.2408). Colours below 70% of that stay as they are, and the rest is compressed. */
     private static final String TONE_MAPPING = ",zscale=t=linear:npl=203,format=gbrpf32le,zscale=p=bt709"

@@ -1,5 +1,6 @@
 package datapunk.lake.search.quote;
 
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.search.text.Tokens;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,7 +25,7 @@ enum AnswerType {
             "\\p{Sc} ?\\d|\\d ?\\p{Sc}|(?:eur|usd|gbp|chf) ?\\d|\\d ?(?:eur|usd|gbp|chf|dollar|pound|franken|kr\\b|%)"),
     ADDRESS(
             "address|\\w*adresse|anschrift",
-            "\\w@\\w|\\d+ \\p{L}+ (?:st|road|rd|ave|lane)|(?:stra(?:ß|ss)e|str\\.|weg|platz) \\d"),
+            "\\w@\\w|\\d \\p{L}+ (?:st|road|rd|ave|lane)|(?:stra(?:ß|ss)e|str\\.|weg|platz) \\d"),
     CODE(
             "number|reference|id|pin|iban|password|\\w*(?:nummer|code|passwort|zeichen)",
             "•••|\\b(?!(?:19|20)\\d\\d\\b)(?=[\\p{L}-]{0,12}\\d)[\\p{L}\\d-]{3,}|(?-i:\\b\\p{Lu}{5,}\\b)");
@@ -34,7 +35,7 @@ enum AnswerType {
 
     private static final class Forms {
         static final String COUNT =
-                "(?:\\d+|\\b(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|twenty"
+                "(?:(?<!\\d)\\d+|\\b(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|twenty"
                         + "|thirty|hundred|thousand|million|zwei|drei|vier|fünf|sechs|sieben|acht|neun|zehn|elf|zwölf)\\b)";
         static final String TIME = "\\b\\d\\d?(?::\\d\\d| ?(?:[ap]\\.?m\\b|uhr|o'clock))|\\b(?:noon|midnight)";
         static final String DATE = "\\b(?:(?:1\\d|20)\\d\\ds?\\b|\\d\\d?[./]\\d\\d?[./]|\\d\\d?(?:st|nd|rd|th)\\b"
@@ -44,8 +45,8 @@ enum AnswerType {
     }
 
     AnswerType(String question, String answer) {
-        this.question = Pattern.compile("\\b(?:" + question + ")\\b");
-        this.answer = Pattern.compile("(?iu)" + answer);
+        this.question = WordPattern.compile("\\b(?:" + question + ")\\b");
+        this.answer = WordPattern.compile("(?iu)" + answer);
     }
 
     static Optional<AnswerType> detect(String question) {

@@ -159,7 +159,7 @@ public final class QuoteFinder {
         List<ScoredPassage> ranked = new ArrayList<>();
         for (ScoredPassage passage : passages) {
             scope.requireOpen();
-            String heading = describeHeading(passage.source().item()).replaceAll("<[^>]*>", "");
+            String heading = describeHeading(passage.source().item()).replaceAll("<[^<>]*+>", "");
             float cosine = embedder.document(heading + "\n" + passage.text())
                     .map(vector -> multiply(vector, question))
                     .orElse(floor);

@@ -1,6 +1,7 @@
 package datapunk.lake.search.quote;
 
 import datapunk.lake.bus.search.QuotesApi;
+import datapunk.lake.model.text.WordPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,7 +18,7 @@ record Sentence(int start, int end, int paragraph, boolean isSecondary) {
     private static final int WRAPPED_LINE = 50;
 
     private static final Pattern END = Pattern.compile("[.!?…][\"'”’)\\]]*+(?=\\s++[^\\p{Ll}])|[。！？]");
-    private static final Pattern ABBREVIATION = Pattern.compile(
+    private static final Pattern ABBREVIATION = WordPattern.compile(
             "(?:\\b(?:\\p{L}|Dr|Mrs?|Ms|St|Prof|[Nn][or]|[Rr]ef|Tel"
                     + "|[Ss]tr|ca|bzw|inkl|incl|approx|vs|Jr|Inc|Co|Mio)|(?i:\\b(?:am|vom|zum|de[mnr]|bis|ab|im) \\d\\d?))\\.$");
     private static final Pattern GERMAN_DAY =

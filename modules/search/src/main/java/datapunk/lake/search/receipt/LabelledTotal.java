@@ -1,5 +1,6 @@
 package datapunk.lake.search.receipt;
 
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.text.PhraseLists;
 import java.math.BigDecimal;
@@ -35,7 +36,7 @@ public final class LabelledTotal {
                     + "|gesamt(?:betrag|preis|summe|kosten)?|summe|end(?:betrag|preis|summe)|rechnungs(?:betrag|summe)|zahlbetrag|bestellsumme";
 
     /** These make the label that of a part, of money that comes back, or of something that was not bought. */
-    private static final Pattern QUALIFIER = Pattern.compile(
+    private static final Pattern QUALIFIER = WordPattern.compile(
             "(?iu)\\b(?:sub|net|netto|tax|vat|mwst|items?|parking|shipping|delivery|savings?|discount|refund|credit|estimated"
                     + "|cart|basket|previous|points|zwischen|voraussichtliche\\w?)[ .-]{1,2}$");
 
@@ -52,7 +53,7 @@ public final class LabelledTotal {
             + "(?: (?:is|was|of|comes to|beträgt|betrug|von|in höhe von))?(?:[:|*=.]|" + SPACE + "){1,80}+" + AMOUNT);
     private static final Pattern ANY_AMOUNT = Pattern.compile("(?iu)" + AMOUNT);
     private static final Pattern RATE =
-            Pattern.compile("(?iu)\\h?(?:/|(?:a|per|pro|je|each) (?:day|night|person|tag|nacht)|off\\b|or more)");
+            WordPattern.compile("(?iu)\\h?(?:/|(?:a|per|pro|je|each) (?:day|night|person|tag|nacht)|off\\b|or more)");
     private static final Keywords LABEL_STARTS =
             new Keywords("total, amount, price, you, gesamt-, summe, end-, rechnungs-, zahlbetrag, bestellsumme");
     private static final Pattern DIGITS = Pattern.compile("\\d[\\d.,'’\\h]{0,20}");
@@ -83,7 +84,7 @@ public final class LabelledTotal {
                     "KČ CZK")
             .map(pair -> pair.split(" "))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    private static final Pattern DOLLAR_CODE = Pattern.compile("\\h?(CAD|AUD|NZD|SGD|HKD|MXN)\\b");
+    private static final Pattern DOLLAR_CODE = WordPattern.compile("\\h?(CAD|AUD|NZD|SGD|HKD|MXN)\\b");
 
     private LabelledTotal() {}
 

@@ -160,7 +160,7 @@ public record ReceiptText(String sender, String subject, String body) {
         return FIRST_DAYS.stream()
                 .filter(label -> kind != PurchaseKind.ORDER && !label.equals(FIRST_DAYS.get(kind.isJourney() ? 0 : 1)))
                 .flatMap(label -> findGroups(label, body))
-                .flatMap(date -> dates.parse(Tokens.fold(date).replaceAll("[.,]+ ", " ")).stream())
+                .flatMap(date -> dates.parse(Tokens.fold(date).replaceAll("(?<![.,])[.,]++ ", " ")).stream())
                 .map(Dates.Days::first)
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.search.spending;
 
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.search.text.Tokens;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,7 @@ public final class MerchantNames {
     /** A place with such a name is no shop, although "Home Depot" has the word. */
     private static final Set<String> PRIVATE_PLACES = Set.copyOf(listWords("home work Zuhause Arbeit office Büro"));
 
-    private static final Pattern WEB_SHOP = Pattern.compile(
+    private static final Pattern WEB_SHOP = WordPattern.compile(
             "(?i)\\b(www\\.|amazon|amzn|paypal|e-?commerce)|\\w\\.(com|net|org|io|de|at|ch|fr|nl|eu|co\\.uk|co\\.jp)\\b");
 
     private static final int SHORTEST_SELLER_WORD = 2;

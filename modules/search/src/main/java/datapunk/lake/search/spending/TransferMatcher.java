@@ -1,5 +1,6 @@
 package datapunk.lake.search.spending;
 
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.search.booking.Price;
 import datapunk.lake.search.payment.BookedPayment;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ final class TransferMatcher {
 
     /** Banks give the repayment of a card, and some a transfer too, the type of a card purchase. */
     private static final Pattern NO_PURCHASE =
-            Pattern.compile("(?i)karten-?abrechnung|abrechnung (kredit)?karte|kartenausgleich|umbuchung"
+            WordPattern.compile("(?i)karten-?abrechnung|abrechnung (kredit)?karte|kartenausgleich|umbuchung"
                     + "|repayment|autopay|credit ?card (bill|payment|settlement)|\\btransfer to\\b");
 
     /** What older statements of PayPal have as the counterparty or type of their funding, withdrawals and conversions. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs statements with numbered parameters over JDBC, so that a consumer can share the code of queries. */
 record JdbcRows(Connection connection, int shard) implements RowSource {
     private static final Pattern PARAMETER = Pattern.compile("\\$(\\d+)");
-    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*--.*$");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^ *+--.*$");
 
     /** Carries a database error through code that declares none. */
     static final class Failure extends RuntimeException {

@@ -19,8 +19,8 @@ public record Play(Entry entry, Medium medium, String artist, Scrobble scrobble)
     private static final String TOPIC = " - Topic";
 
     /** What some services append to a title and others do not. */
-    private static final Pattern SUFFIX = Pattern.compile("(?: - (?:\\d{4} )?(?:digital )?remaster.*"
-            + "| [(\\[](?:(?:\\d{4} )?remaster|feat\\.|episode \\d|folge \\d)[^(\\[]*[)\\]])$");
+    private static final Pattern SUFFIX = Pattern.compile("(?: - (?:\\d{4} )?(?:digital )?remaster.{0,200}"
+            + "| [(\\[](?:(?:\\d{4} )?remaster|feat\\.|episode \\d|folge \\d)[^(\\[]{0,200}[)\\]])$");
 
     /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
     static final long MIN_MILLIS = 30_000;

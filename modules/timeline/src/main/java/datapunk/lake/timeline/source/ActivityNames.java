@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.source;
 
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.timeline.move.ReportedMode;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ public final class ActivityNames {
     private static final Map<String, String> STRAVA =
             Map.of("1", "ride", "4", "hike", "9", "run", "10", "walk", "17", "virtual ride", "18", "ride");
 
-    private static final Pattern VIRTUAL = Pattern.compile("virtu[ae]|indoor|treadmill|laufband|\\bspin(ning)?\\b"
+    private static final Pattern VIRTUAL = WordPattern.compile("virtu[ae]|indoor|treadmill|laufband|\\bspin(ning)?\\b"
             + "|(stationary|exercise) (bik|bicycl|cycl)|(biking|cycling) stationary");
     private static final Pattern SIMULATOR = Pattern.compile(
             "(zwift|rouvy|mywhoosh|fulgaz|kinomap|bkool)( run| running)?(\\s*[-–:].*)?",

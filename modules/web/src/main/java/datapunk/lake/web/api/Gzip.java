@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Compresses and decompresses answers, and reads whether a client accepts gzip. */
 final class Gzip {
     private static final Pattern ACCEPTS =
-            Pattern.compile("(gzip|x-gzip|\\*)(\\s*;\\s*q\\s*=\\s*(1(\\.0*)?|0?\\.\\d*[1-9]\\d*))?");
+            Pattern.compile("(gzip|x-gzip|\\*)(\\s*;\\s*q\\s*=\\s*(1(\\.0*)?|0?\\.0*+[1-9]\\d*+))?");
 
     private Gzip() {}
 

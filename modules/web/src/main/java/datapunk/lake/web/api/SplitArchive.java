@@ -38,7 +38,7 @@ record SplitArchive(String name, Instant created, SortedSet<Integer> parts, Sort
 
     /** Such as {@code takeout-20260619T050700Z-3-001 (1).zip}, also as the folder into which it was unpacked. */
     private static final Pattern PART = Pattern.compile(
-            "takeout-(\\d{8}T\\d{6})Z(-\\d+)?-(\\d{3,4})(?: ?\\(\\d+\\)| copy| - Copy)*(?:\\.zip|\\.tgz|\\.tar\\.gz|\\.tar)?",
+            "takeout-(\\d{8}T\\d{6})Z(-\\d+)?-(\\d{3,4})(?: ?\\(\\d+\\)| copy| - Copy){0,20}(?:\\.zip|\\.tgz|\\.tar\\.gz|\\.tar)?",
             Pattern.CASE_INSENSITIVE);
 
     /** One part. @param archive what the names of all parts begin with @param number 1 or more */

@@ -64,7 +64,7 @@ record MapDescription(Set<String> layers, String attribution) {
     /** Attributions are usually links in HTML. */
     static String plain(String html) {
         return html.substring(0, Math.min(MAX_ATTRIBUTION, html.length()))
-                .replaceAll("<[^>]*>", "")
+                .replaceAll("<[^<>]*+>", "")
                 .replace("&copy;", "©")
                 .replace("&amp;", "&")
                 .replaceAll("\\s+", " ")

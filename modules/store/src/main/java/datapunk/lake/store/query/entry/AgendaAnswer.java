@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.store.query.entry.Calendar.Appointment;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -31,8 +32,8 @@ public final class AgendaAnswer {
     private static final long LOOKAHEAD = 100 * 366 * Fix.DAY;
 
     private static final Pattern BIRTHDAY_CALENDAR = Pattern.compile("(?i)birthdays|geburtstage|_birthday_");
-    private static final Pattern BIRTHDAY_TITLE = Pattern.compile("(?i)🎂|\\b(?:birthday|b-?day|geburtstag)\\b");
-    private static final Pattern CELEBRATION = Pattern.compile("(?i)party|dinner|lunch|brunch|feier|essen\\b");
+    private static final Pattern BIRTHDAY_TITLE = WordPattern.compile("(?i)🎂|\\b(?:birthday|b-?day|geburtstag)\\b");
+    private static final Pattern CELEBRATION = WordPattern.compile("(?i)party|dinner|lunch|brunch|feier|essen\\b");
 
     private static final int ID = 0;
     private static final int TITLE = 1;

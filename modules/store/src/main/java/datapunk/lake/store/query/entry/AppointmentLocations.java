@@ -2,6 +2,7 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.place.PlaceNameApi.AppointmentLocation;
 import datapunk.lake.geo.WallClock;
+import datapunk.lake.model.text.WordPattern;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.calendar.Occurrences;
@@ -32,7 +33,7 @@ public final class AppointmentLocations {
 
     /** An online meeting does not say where the user was. */
     private static final Pattern ONLINE =
-            Pattern.compile("(?i)://|www\\.|\\b(zoom|teams|google meet|webex|skype|facetime|online)\\b");
+            WordPattern.compile("(?i)://|www\\.|\\b(zoom|teams|google meet|webex|skype|facetime|online)\\b");
 
     private AppointmentLocations() {}
 
