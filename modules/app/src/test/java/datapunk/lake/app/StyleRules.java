@@ -30,6 +30,7 @@ final class StyleRules {
                     "stops what has started when a module fails to start, and all modules at the end"),
             Map.entry("app/run/Umask.java", "Java declares that a C function may throw anything"),
             Map.entry("bus/Bus.java", "turns what a handler throws into a fault"),
+            Map.entry("formats/crash/CrashGuard.java", "whatever a reader throws must cost only its item"),
             Map.entry("edge/PemPair.java", "Vert.x declares that reading a key may throw anything"),
             Map.entry("embedding/Tokenizer.java", "the native library throws plain RuntimeExceptions at invalid files"),
             Map.entry(

@@ -41,7 +41,7 @@ public record Starter(long pid, OptionalInt port) {
         return new Announcement(file);
     }
 
-    /** Lists the living ones of a data folder. */
+    /** Lists the living ones of a data folder, and deletes the files of the others. */
     public static List<Starter> list(Path data) {
         List<Starter> found = new ArrayList<>();
         Path folder = data.resolve(RunningProcess.FOLDER);
@@ -52,7 +52,9 @@ public record Starter(long pid, OptionalInt port) {
             for (Path file : files) {
                 long pid = Long.parseLong(file.getFileName().toString().replace(ENDING, ""));
                 Properties note = read(file);
-                if (ProcessLiveness.isAlive(pid) && ProcessLiveness.start(pid).equals(note.getProperty("start"))) {
+                if (!ProcessLiveness.isAlive(pid)) {
+                    file.toFile().delete();
+                } else if (ProcessLiveness.start(pid).equals(note.getProperty("start"))) {
                     String port = note.getProperty("port");
                     found.add(new Starter(
                             pid, port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port))));

@@ -72,17 +72,15 @@ final class ContentSink implements Sink {
     private long ordinal;
     private long batchFrom;
     private long weight;
-    private final long checkpoint;
+    private long checkpoint;
     private boolean hasSetAside;
     private Optional<String> partial = Optional.empty();
 
-    /** @param checkpoint how many records were committed before, which the origin lacks if they are sorted first */
     ContentSink(
             PipelineInput pipelineInput,
             Retrier retrier,
             ImportContext context,
             BatchOrigin origin,
-            long checkpoint,
             StoreWriteApi.OpenImport request) {
         this.retrier = retrier;
         this.bus = context.bus();
@@ -90,12 +88,17 @@ final class ContentSink implements Sink {
         this.pipelineInput = pipelineInput;
         this.limits = context.limits();
         this.origin = origin;
-        this.checkpoint = checkpoint;
         this.without = request.without();
         this.isReread = request.reread().isPresent();
         this.latest = context.validator().latestAccepted();
         this.batchFrom = origin.firstOrdinal();
         this.records = new ArrayList<>(limits.recordsPerBatch());
+    }
+
+    /** Notes how many records were committed before, which the origin lacks if they are sorted first. Returns this. */
+    ContentSink startingFrom(long committed) {
+        checkpoint = committed;
+        return this;
     }
 
     @Override

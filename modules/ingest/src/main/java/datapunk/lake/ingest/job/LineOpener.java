@@ -174,7 +174,7 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
         var pipelineInput = new PipelineInput(
                 committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
         var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
-        var sink = new ContentSink(pipelineInput, retrier, context, origin, checkpoint, request);
+        var sink = new ContentSink(pipelineInput, retrier, context, origin, request).startingFrom(checkpoint);
         if (isMappedTable(info) && mappings.isInherited(info.path())) {
             sink.assumed("The options of an earlier file with the same header were used.");
         }
