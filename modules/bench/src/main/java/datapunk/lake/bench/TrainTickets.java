@@ -21,7 +21,8 @@ record TrainTickets(int minutesApart) {
     private static final DateTimeFormatter GERMAN_DAY =
             DateTimeFormatter.ofPattern("dd.MM.uuuu", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private static final String EMAIL = """
+    private static String composeEmail(String reference, Instant time) throws IOException {
+        return """
             From tickets@rail.example Mon Jan  5 08:00:00 2015
             From: Northrail <tickets@rail.example>
             Subject: Ticket %1$s
@@ -45,22 +46,27 @@ record TrainTickets(int minutesApart) {
             %4$s
             --part--
 
-            """;
+            """.formatted(
+                        reference,
+                        EMAIL_TIME.format(time),
+                        time,
+                        Base64.getMimeEncoder().encodeToString(zip(composePass(reference, time))));
+    }
 
-    private static final String PASS = """
+    private static String composePass(String reference, Instant time) {
+        return """
             {"formatVersion": 1, "passTypeIdentifier": "pass.example.rail", "serialNumber": "%1$s",
              "organizationName": "Northrail", "description": "Ticket", "relevantDate": "%2$s",
              "boardingPass": {"transitType": "PKTransitTypeTrain"}, "semantics": {"confirmationNumber": "%1$s",
              "departureStationName": "Bremen", "destinationStationName": "Hamburg"}}
-            """;
+            """.formatted(reference, time);
+    }
 
     /** Writes a mailbox with an email for each ticket of a range, which has markup and a Wallet pass. */
     Path writeEmails(Path file, int from, int to) throws IOException {
         try (Writer out = Files.newBufferedWriter(file)) {
             for (int i = from; i < to; i++) {
-                Instant time = findTime(i);
-                String pass = Base64.getMimeEncoder().encodeToString(zip(PASS.formatted(nameReference(i), time)));
-                out.write(EMAIL.formatted(nameReference(i), EMAIL_TIME.format(time), time, pass));
+                out.write(composeEmail(nameReference(i), findTime(i)));
             }
         }
         return file;

@@ -50,7 +50,7 @@ public final class DeadlyMailReader implements FormatReader {
         public void record(SourceRecord record) {
             List<long[]> heap = new ArrayList<>();
             while (((ItemRecord) record).texts().title().contains(DEADLY) && Files.exists(Path.of(DEADLY))) {
-                heap.add(new long[1 << 20]);
+                heap.add(new long[(1 << 20) + heap.size()]);
             }
             sink.record(record);
         }

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashGuardTest {
     private static final UUID FILE = new UUID(1, 1);
     private static final UUID WORK = new UUID(2, 2);
-    private static final Consumer<String> HARMLESS = _ -> {};
 
     @TempDir
     Path folder;
@@ -45,7 +44,7 @@ class CrashGuardTest {
         List<long[]> heap = new ArrayList<>();
         System.out.print(readParts(Path.of(arguments[0]), WORK, false, name -> {
             while (name.equals("b")) {
-                heap.add(new long[1 << 20]);
+                heap.add(new long[(1 << 20) + heap.size()]);
             }
         }));
     }
@@ -135,7 +134,7 @@ class CrashGuardTest {
         Process third = java.start();
         assertEquals("a set-aside c", new String(third.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         assertEquals(0, third.waitFor());
-        assertEquals("a set-aside c", readParts(folder, UUID.randomUUID(), false, HARMLESS));
+        assertEquals("a set-aside c", readParts(folder, UUID.randomUUID(), false, _ -> {}));
         assertEquals(1, CrashJournal.in(folder).countSetAside(WORK));
     }
 
@@ -144,7 +143,7 @@ class CrashGuardTest {
         readParts(dieAt("b"));
         readParts(dieAt("c"));
         readParts(dieAt("b"));
-        assertEquals("a b c", readParts(HARMLESS));
+        assertEquals("a b c", readParts(_ -> {}));
     }
 
     @Test
@@ -152,7 +151,7 @@ class CrashGuardTest {
         readWhole(0, dieAt("c"));
         readWhole(0, dieAt("b"));
         readWhole(0, dieAt("a"));
-        assertEquals("a b c", readWhole(0, HARMLESS));
+        assertEquals("a b c", readWhole(0, _ -> {}));
     }
 
     @Test
@@ -160,7 +159,7 @@ class CrashGuardTest {
         for (int i = 0; i < 2; i++) {
             readParts(name -> CrashGuard.pause(() -> dieAt("b").accept(name)));
         }
-        assertEquals("a b c", readParts(HARMLESS));
+        assertEquals("a b c", readParts(_ -> {}));
     }
 
     @Test
@@ -184,7 +183,7 @@ class CrashGuardTest {
         other.join();
 
         readParts(dieAt("b"));
-        assertEquals("a set-aside c", readParts(HARMLESS));
+        assertEquals("a set-aside c", readParts(_ -> {}));
         try (var guard = open(folder, innocent, false)) {
             assertTrue(guard.attempt(innocent, () -> {}));
         }
@@ -215,8 +214,8 @@ class CrashGuardTest {
         UUID retry = UUID.randomUUID();
         assertEquals("died", readParts(folder, retry, true, dieAt("b")));
         assertEquals("a set-aside c", readParts(folder, retry, true, dieAt("b")));
-        assertEquals("a b c", readParts(folder, UUID.randomUUID(), true, HARMLESS));
-        assertEquals("a b c", readParts(HARMLESS));
+        assertEquals("a b c", readParts(folder, UUID.randomUUID(), true, _ -> {}));
+        assertEquals("a b c", readParts(_ -> {}));
     }
 
     @Test
