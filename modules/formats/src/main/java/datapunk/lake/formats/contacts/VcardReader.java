@@ -145,7 +145,7 @@ public final class VcardReader implements FormatReader {
             sink.count("groups_left_out");
             sink.assumed("Cards of contact groups were left out, because they are not people.");
         } else {
-sink.readPart(card.position(), () -> addPerson(card, people, sink), card::fragment);
+            sink.readPart(card.position(), () -> addPerson(card, people, sink), card::fragment);
         }
     }
 
