@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -32,6 +31,11 @@ public final class ZippedDocument {
     private static final Pattern PASS_PART = Pattern.compile(
             "(pass|manifest|personalization)\\.json|signature|[^/]+\\.lproj/.*"
                     + "|(icon|logo|strip|background|thumbnail|footer|artwork|secondaryLogo|personalizationLogo)(@\\dx)?\\.png");
+
+    private static final Pattern PASS_NAME = Pattern.compile("(?i)\\.pkpass(es)?$");
+
+    /** How much is unpacked to find a part. */
+    private static final ArchiveLimits SEARCH_LIMITS = new ArchiveLimits(1, 1, 256 << 20, 1000, 100_000_000);
 
     private record Part(String name, long size, ContentHead head) {}
 
@@ -68,12 +72,12 @@ public final class ZippedDocument {
                                 || findPart(head, isRemoved).isEmpty()));
     }
 
-    /** Whether a content is a Wallet pass: by its name, or because it has {@code pass.json} and only the parts of a pass. */
+    /** Whether a content is a Wallet pass or a bundle: by its name, or because it has {@code pass.json} and only the parts of a pass. */
     public static boolean isPass(String path, ContentHead head) {
         if (!head.latin1(2).equals("PK")) {
             return false;
         }
-        return path.toLowerCase(Locale.ROOT).endsWith(".pkpass")
+        return PASS_NAME.matcher(path).find()
                 || (PASS_PART.matcher(UnreadContent.readEntryName(head, 0)).matches()
                         && findPart(head, part -> part.name().equals("pass.json"))
                                 .isPresent()
@@ -101,7 +105,7 @@ public final class ZippedDocument {
 
     private static Optional<Part> findPart(ContentHead head, Predicate<Part> wanted) {
         byte[] bytes = head.upTo(MAX_BYTES);
-        var guard = new UnpackGuard(ArchiveLimits.DEFAULT, bytes.length);
+        var guard = new UnpackGuard(SEARCH_LIMITS, bytes.length);
         try (var zip = new ZipInputStream(new ByteArrayInputStream(bytes), StandardCharsets.ISO_8859_1)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 InputStream content = guard.watch(zip);

@@ -6,7 +6,6 @@ import datapunk.lake.formats.limit.LimitException;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.kind.EmailRecords;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -76,14 +75,10 @@ public final class EmailBookings {
     }
 
     private List<Booking> readPasses(byte[] bytes, ItemBudget budget) {
-        try {
-            return PassArchive.read(bytes, budget).stream()
-                    .flatMap(pass -> pass.readBooking(sink).stream())
-                    .toList();
-        } catch (IOException _) {
-            sink.assumed("Some attached Wallet passes are damaged, and gave no booking.");
-            return List.of();
-        }
+        Runnable reportDamage = () -> sink.assumed("Some attached Wallet passes are damaged, and gave no booking.");
+        return PassArchive.read(bytes, budget, reportDamage).stream()
+                .flatMap(pass -> pass.readBooking(sink).stream())
+                .toList();
     }
 
     private static BookingWriter.Origin describe(Email email) {

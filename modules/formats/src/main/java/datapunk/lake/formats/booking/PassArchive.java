@@ -43,15 +43,27 @@ final class PassArchive {
 
     private final ItemBudget budget;
 
-    private PassArchive(ItemBudget budget) {
+    private final Runnable damageListener;
+
+    private PassArchive(ItemBudget budget, Runnable damageListener) {
         this.budget = budget;
+        this.damageListener = damageListener;
     }
 
-    /** @throws IOException if the bytes are no zip, or have no pass */
-    static List<WalletPass> read(byte[] bytes, ItemBudget budget) throws IOException {
-        List<WalletPass> passes = UnpackGuard.wrapFailures(() -> new PassArchive(budget).unpack(bytes, true));
+    /** Returns the passes that can be read. The listener is told of each one that is no zip or has no fields. */
+    static List<WalletPass> read(byte[] bytes, ItemBudget budget, Runnable damageListener) {
+        return new PassArchive(budget, damageListener).unpackIfIntact(() -> bytes, true);
+    }
+
+    private List<WalletPass> unpackIfIntact(UnpackGuard.Step<byte[]> bytes, boolean mayBeBundle) {
+        List<WalletPass> passes;
+        try {
+            passes = UnpackGuard.wrapFailures(() -> unpack(bytes.run(), mayBeBundle));
+        } catch (IOException _) {
+            passes = List.of();
+        }
         if (passes.isEmpty()) {
-            throw new IOException("There is no pass.json.");
+            damageListener.run();
         }
         return passes;
     }
@@ -76,7 +88,8 @@ final class PassArchive {
                     wanted.stream().anyMatch(PassArchive::isDescription) ? readTranslations(zip, entries) : Map.of();
             for (ZipArchiveEntry entry : wanted) {
                 if (!isDescription(entry)) {
-                    passes.addAll(unpack(readEntry(zip, entry, PassReader.MAX_BYTES, PassReader.LIMIT), false));
+                    passes.addAll(
+                            unpackIfIntact(() -> readEntry(zip, entry, PassReader.MAX_BYTES, PassReader.LIMIT), false));
                     continue;
                 }
 

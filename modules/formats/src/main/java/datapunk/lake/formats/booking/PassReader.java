@@ -61,11 +61,11 @@ public final class PassReader implements FormatReader {
         byte[] bytes = content.bytes().readNBytes(MAX_BYTES + 1);
         try {
             LimitException.require(bytes.length <= MAX_BYTES, LIMIT);
-            write(PassArchive.read(bytes, new ItemBudget()), content, sink);
+            Runnable reportDamage =
+                    () -> sink.partial("This Wallet pass is damaged or has no pass.json. Download it again.");
+            write(PassArchive.read(bytes, new ItemBudget(), reportDamage), content, sink);
         } catch (LimitException e) {
             OversizedItems.reject(sink, e, 0, content.name());
-        } catch (IOException _) {
-            sink.partial("This Wallet pass is damaged or has no pass.json. Download it again.");
         }
     }
 
@@ -88,8 +88,10 @@ public final class PassReader implements FormatReader {
                 writes.add(() -> sink.record(card));
             }
         }
-        sink.count("passes", passes.size());
-        writes.forEach(Runnable::run);
+        for (Runnable write : writes) {
+            sink.count("passes");
+            write.run();
+        }
     }
 
     private static ItemRecord createCard(WalletPass pass, Content content) {

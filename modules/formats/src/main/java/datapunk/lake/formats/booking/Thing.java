@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class Thing {
     /** What a character costs each time that it is read, because it is then searched for tags and links. */
-    static final int READING_COST = 8;
+    static final int READING_COST = 16;
 
     private static final int LOOKUP_BYTES = 32;
 

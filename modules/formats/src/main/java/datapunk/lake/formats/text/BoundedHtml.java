@@ -14,6 +14,7 @@ import org.jsoup.nodes.Node;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.StreamParser;
 import org.jsoup.select.NodeFilter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses HTML within a budget. The length of the text is no bound, because the parser copies each open formatting
@@ -22,8 +23,13 @@ import org.jsoup.select.NodeFilter;
 public final class BoundedHtml {
     private static final int ATTRIBUTE_BYTES = 16;
 
+    /** What a tag costs for each element around it, because the parser searches through those. */
+    private static final int LEVEL_BYTES = 8;
+
     private final ItemBudget budget;
     private final Set<Element> paidFor = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private @Nullable Document document;
 
     private BoundedHtml(ItemBudget budget) {
         this.budget = budget;
@@ -38,6 +44,7 @@ public final class BoundedHtml {
     public static Document parse(String markup, Parser parser, ItemBudget budget) {
         var bounded = new BoundedHtml(budget);
         try (var stream = new StreamParser(parser).parse(bounded.new PaidReader(markup), "")) {
+            bounded.document = stream.document();
             Iterator<Element> closed = stream.iterator();
             while (!budget.isExceeded() && closed.hasNext()) {
                 closed.next().filter(bounded::payForElement);
@@ -60,6 +67,14 @@ public final class BoundedHtml {
         return depth == 0 ? NodeFilter.FilterResult.CONTINUE : NodeFilter.FilterResult.SKIP_ENTIRELY;
     }
 
+    private long measureDepth() {
+        long depth = 0;
+        for (Node node = document; node != null; node = node.lastChild()) {
+            depth++;
+        }
+        return depth;
+    }
+
     /** Pays for texts and comments, which the parser does not announce either. It ends when the budget does. */
     private final class PaidReader extends FilterReader {
         PaidReader(String markup) {
@@ -69,9 +84,10 @@ public final class BoundedHtml {
         @Override
         public int read(char[] target, int offset, int length) throws IOException {
             int count = in.read(target, offset, length);
+            long tagCost = ItemBudget.OBJECT_BYTES + LEVEL_BYTES * measureDepth();
             long cost = 0;
             for (int i = offset; i < offset + count; i++) {
-                cost += target[i] == '<' ? ItemBudget.OBJECT_BYTES : Character.BYTES;
+                cost += target[i] == '<' ? tagCost : Character.BYTES;
             }
             return budget.trySpend(cost) ? count : -1;
         }

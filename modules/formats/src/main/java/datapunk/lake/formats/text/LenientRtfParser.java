@@ -4,6 +4,7 @@ import com.rtfparserkit.parser.IRtfListener;
 import com.rtfparserkit.parser.RtfStreamSource;
 import com.rtfparserkit.parser.standard.StandardRtfParser;
 import com.rtfparserkit.rtf.Command;
+import com.rtfparserkit.rtf.CommandType;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -11,6 +12,10 @@ import java.io.InputStream;
 public final class LenientRtfParser extends StandardRtfParser {
     private static final int OUTSIDE = -1;
 
+    /** The parser joins neighbouring pieces of text by copying all before them, so no more than these may follow each other. */
+    private static final int MAX_JOINED = 32;
+
+    private int joined;
     private int depth;
     /** The depth of the open group that has a text in two encodings. */
     private int pairDepth = OUTSIDE;
@@ -63,6 +68,12 @@ public final class LenientRtfParser extends StandardRtfParser {
             if (command != Command.ansicpg) {
                 throw e;
             }
+        }
+        boolean mayBeFollowed =
+                command != Command.optionalcommand && command.getCommandType() != CommandType.Destination;
+        if (++joined >= MAX_JOINED && mayBeFollowed) {
+            joined = 0;
+            super.processCommand(Command.nowidctlpar, 0, false, false); // has no effect on the text
         }
     }
 }

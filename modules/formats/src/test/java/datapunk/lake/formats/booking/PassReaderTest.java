@@ -96,6 +96,14 @@ class PassReaderTest {
     }
 
     @Test
+    void aDamagedPassInABundleCostsOnlyItself() throws IOException {
+        CollectingSink sink = CollectingSink.of(
+                new PassReader(), zip(Map.of("a.pkpass", readSample("pkpass.pkpass"), "b.pkpass", new byte[1])));
+        assertEquals(1, sink.items(ObservationKind.BOOKING).size());
+        assertTrue(sink.partial.getFirst().contains("damaged"));
+    }
+
+    @Test
     void anArchiveWithOtherFilesIsNoPass() throws IOException {
         byte[] archive = zip(Map.of("pass.json", new byte[1], "photo.jpg", new byte[1]));
         assertEquals(0, new PassReader().certainty(new ContentHead(archive).named("files.zip")));

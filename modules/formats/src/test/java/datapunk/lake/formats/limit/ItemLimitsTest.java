@@ -55,6 +55,7 @@ class ItemLimitsTest {
             open-formatting.eml      | 1   | only the beginning
             misnested-formatting.eml | 1   | only the beginning
             open-formatting.enex     | 1   | only their beginning
+            large-passes.pkpasses    | 0   | rejected
             long-translation.pkpass  | 0   | rejected
             open-groups.msg          | 0   | rejected
             shown-recipients.msg     | 0   | rejected
@@ -66,6 +67,7 @@ class ItemLimitsTest {
             open-words.eml           | 1   |
             unknown-charsets.eml     | 1   |
             header-like-lines.eml    | 1   |
+            single-characters.msg    | 1   |
             broken-pair.msg          | 1   |
             binary-length.msg        | 1   |
             nested-pairs.msg         | 1   |

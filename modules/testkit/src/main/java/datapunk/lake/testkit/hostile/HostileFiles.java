@@ -120,6 +120,7 @@ public final class HostileFiles {
                 "nested-pairs.msg",
                 () -> MsgWriter.write(
                         createRichItem(fill("{\\upr{}{\\*\\ud", HALF) + fill("\\b", HALF) + fill("}", HALF))));
+        files.put("single-characters.msg", () -> MsgWriter.write(createRichItem(fill("\\u223?", 2 * TEXT))));
         files.put("broken-pair.msg", () -> MsgWriter.write(createRichItem("Hello{\\upr{a}}")));
         files.put("binary-length.msg", () -> MsgWriter.write(createRichItem("Hello{\\bin2000000000 }")));
         files.put(
