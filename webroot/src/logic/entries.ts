@@ -80,7 +80,7 @@ export function countsOf(kinds: Record<string, number>): [Family, number][] {
 }
 
 /** A person without their address, if they have a name: "Ada" of "Ada <ada@example.org>". */
-export const nameOf = (person: string): string => person.replace(/ *<[^<>]*>$/, '') || person
+export const nameOf = (person: string): string => person.replace(/(?<! ) *<[^<>]*>$/, '') || person
 
 function mostUnfolded(family: Family, roomy: boolean): number {
   if (family === 'chat' || family === 'call') return Infinity

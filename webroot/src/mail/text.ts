@@ -35,7 +35,7 @@ export function linksOf(text: string): { text: string; link: boolean }[] {
   const pieces = []
   let at = 0
   for (const match of [...text.matchAll(/https?:\/\/[^\s<>"]{1,2000}/gi)].slice(0, MOST_LINKS)) {
-    const url = match[0].replace(match[0].includes('(') ? /[.,;:!?'\]]+$/ : /[.,;:!?')\]]+$/, '')
+    const url = match[0].replace(match[0].includes('(') ? /(?<![.,;:!?'\]])[.,;:!?'\]]+$/ : /(?<![.,;:!?')\]])[.,;:!?')\]]+$/, '')
     if (!isWebLink(url)) continue
     pieces.push({ text: text.slice(at, match.index), link: false }, { text: url, link: true })
     at = match.index + url.length
