@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
             OutlookBench.class,
             SelectBench.class,
             TicketsBench.class,
+            HostileBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

@@ -88,21 +88,7 @@ final class SyncBench extends ServerBench {
         settle(lake, database);
 
         start = Instant.now();
-        String path = "/api/connections/"
-                + lake.post(
-                                "/api/connections",
-                                JsonObject.of(
-                                        "kind",
-                                        "imap",
-                                        "address",
-                                        server.url(),
-                                        "user",
-                                        USER,
-                                        "password",
-                                        Dovecot.PASSWORD,
-                                        "certificate",
-                                        Files.readString(server.keys().certificate())))
-                        .getString("id");
+        String path = connect(lake, server, USER);
         double sync = Duration.between(start, awaitSync(lake)).toMillis() / 1e3;
         long sent = countSent(server, lake);
         lake.post(path + "/sync", JsonObject.of());
@@ -123,6 +109,13 @@ final class SyncBench extends ServerBench {
         return run;
     }
 
+    /** Connects a mailbox, and returns the connection's path in the API. */
+    static String connect(LakeProcess lake, Dovecot server, String user) throws IOException, InterruptedException {
+        var mailbox = JsonObject.of("kind", "imap", "address", server.url(), "user", user, "password", Dovecot.PASSWORD)
+                .put("certificate", Files.readString(server.keys().certificate()));
+        return "/api/connections/" + lake.post("/api/connections", mailbox).getString("id");
+    }
+
     /** Waits until the lake uses less than a tenth of a core. */
     private static void settle(LakeProcess lake, ReferenceTable database) throws InterruptedException {
         ProcessHandle process = ProcessHandle.of(lake.pid()).orElseThrow();
@@ -135,7 +128,7 @@ final class SyncBench extends ServerBench {
         database.run("checkpoint");
     }
 
-    private static Instant awaitSync(LakeProcess lake) throws IOException, InterruptedException {
+    static Instant awaitSync(LakeProcess lake) throws IOException, InterruptedException {
         JsonObject status;
         do {
             lake.pause(250);
