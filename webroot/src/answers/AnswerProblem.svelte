@@ -7,7 +7,7 @@
   let { outcome, onretry }: { outcome: Outcome; onretry: () => void } = $props()
 
   const problem = $derived(outcome.response?.answer_problem)
-  const { reasons, tooLate, failed } = w.answers
+  const { reasons, failed } = w.answers
 </script>
 
 <!-- A late text may be mere keywords, whose results need no placeholder above them. -->
@@ -17,8 +17,10 @@
       {reasons.late}
     {:else if problem.code === 'indexing'}
       {reasons.indexing}
+    {:else if problem.code === 'late'}
+      {w.search.late}
     {:else}
-      {#if problem.code === 'late'}{tooLate}{:else}{failed} <span lang="en">{problem.detail}</span>{/if}
+      {failed} <span lang="en">{problem.detail}</span>
       <button class="link" onclick={onretry}>{w.tryAgain}</button>
     {/if}
   </p>

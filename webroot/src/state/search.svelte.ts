@@ -5,7 +5,7 @@ import { mayBeName } from '../logic/search-people'
 import { lake } from './lake.svelte'
 
 const DEBOUNCE = 150
-/** How often results are reloaded while the index is behind. */
+/** How often results are reloaded while the index is behind or the answer is late. */
 const INDEXING_INTERVAL = 2000
 const PAGE_SIZE = 50
 const MAX_FOLLOW_UPS = 2
@@ -54,7 +54,8 @@ async function findPeople(request: SearchRequest, signal: AbortSignal): Promise<
   }
 }
 
-const isIndexing = (response: SearchResponse | undefined): boolean => !!response?.indexing || [response?.unanswered?.reason, response?.answer_problem?.code].includes('indexing')
+const isUnfinished = (response: SearchResponse | undefined): boolean =>
+  !!response?.indexing || response?.unanswered?.reason === 'indexing' || ['indexing', 'late'].includes(response?.answer_problem?.code ?? '')
 
 /** The server's results for the search page. They stay until the next ones arrive, and while the user looks at one of them. */
 class Search {
@@ -99,7 +100,7 @@ class Search {
       const people = await named
       if (signal.aborted) return
       this.outcome &&= { ...this.outcome, ...people }
-      if (!isAnswerComing && isIndexing(outcome.response)) this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
+      if (!isAnswerComing && isUnfinished(outcome.response)) this.#timer = setTimeout(load, INDEXING_INTERVAL, asked)
     }
     if (request) this.#timer = setTimeout(load, isTyping ? DEBOUNCE : 0, request)
     else this.#show({ key, text: '', people: [] })

@@ -37,7 +37,6 @@ export const answers: typeof english = {
     'no-anchor': 'Eine solche Reise, ein solcher Termin oder anderer Eintrag wurde nicht gefunden. Der Zeitraum der Frage ist deshalb unbekannt.',
     indexing: 'Deine Daten werden noch indexiert. Die Antwort erscheint dann hier.', late: 'Die Antwort wird berechnet …',
   },
-  tooLate: 'Die Antwort verspätet sich, weil der Server ausgelastet oder langsam ist.',
   failed: 'Das konnte nicht als Frage beantwortet werden.',
   scansPending: 'Die Texterkennung liest noch gescannte Dokumente, daher kann sich das ändern.',
   suggestionsFailed: 'Es konnten keine Fragen vorgeschlagen werden.',

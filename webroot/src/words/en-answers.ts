@@ -37,7 +37,6 @@ export const answers = {
     'no-anchor': 'No such trip, appointment or other record was found, so the time of the question is unknown.',
     indexing: 'Your data is still being indexed. The answer will appear here.', late: 'Calculating the answer…',
   },
-  tooLate: 'The answer is late, because the lake is busy or slow.',
   failed: 'This could not be answered as a question.',
   scansPending: 'Text recognition is still reading scanned documents, so this may change.',
   suggestionsFailed: 'No questions could be suggested.',

@@ -10261,7 +10261,7 @@ components:
           description: Why `q` has neither an answer nor another reason, or why its quotes are missing.
           required: [code, detail]
           properties:
-            code: {type: string, description: '`late` if the time was up before `q` had been read; ask again with `wait`. `indexing` if a question may have names that are not indexed yet. Otherwise the code of a `Problem`.'}
+            code: {type: string, description: '`late` if the time was up or the database too slow; ask again with `wait`. `indexing` if a question may have names that are not indexed yet. Otherwise the code of a `Problem`.'}
             detail: {type: string}
         scans_pending: {$ref: '#/components/schemas/ScansPending'}
         corrected_question: {type: string, description: 'The question as it was read, if it had typos. They are also in `corrections`.'}

@@ -82,6 +82,7 @@ class SearchVerticleTest {
         });
         rig.bus.answer(AnswersApi.INTERPRET, request -> switch (request.search().text()) {
             case "slow" -> request.waits() ? Future.succeededFuture(SearchAnswer.NONE) : fail("timeout");
+            case "away" -> fail("database-away");
             case "huge" -> fail("result-too-large");
             default -> Future.succeededFuture(SearchAnswer.NONE);
         });
@@ -126,7 +127,14 @@ class SearchVerticleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"slow,late", "slow&wait=true,", "huge,result-too-large", "busy,search-busy", "busy&quotes=false,"})
+    @CsvSource({
+        "slow,late",
+        "slow&wait=true,",
+        "away,late",
+        "huge,result-too-large",
+        "busy,search-busy",
+        "busy&quotes=false,"
+    })
     void aFailedAnswerOrQuoteIsReportedWithTheResults(String query, String code) {
         JsonObject json = documented(rig.get("/api/search?q=" + query), "SearchResults");
         assertEquals(code, json.getJsonObject("answer_problem", JsonObject.of()).getString("code"));

@@ -90,16 +90,12 @@ class SlowDatabaseIT extends BrowserTestCase {
     private void ask(String question, LakeProgram program) {
         BrowserSession tab = open(Screen.PHONE).expecting("503").go("#/search");
         proxy.delayResponses(DELAY);
-        long t = System.nanoTime();
         var printed = CompletableFuture.supplyAsync(() -> program.run("search", question), Thread::startVirtualThread);
         var returned = CompletableFuture.supplyAsync(() -> callTool(question), Thread::startVirtualThread);
         tab.page.locator("input[type=search]:visible").fill(question);
         assertThat(tab.byTestId("search-late")).isVisible();
 
         String text = printed.join().out() + printed.join().err();
-        System.out.println("DRILL cli " + (System.nanoTime() - t) / 1e9 + " " + text.replace('\n', '|'));
-        System.out.println("DRILL mcp " + returned.join());
-        System.out.println("DRILL page " + tab.page.locator("main").innerText().replace('\n', '|'));
         assertTrue(PRINTED.matcher(text).find(), text);
         assertTrue(RETURNED.matcher(returned.join()).find(), returned::join);
 

@@ -142,7 +142,7 @@ public final class AnswersApi {
 
     /** What has kept a text from being answered. The code is that of a fault, unless it is one of the constants. */
     public record AnswerProblem(String code, String detail) {
-        /** The time was up before the text had been read. It may be no question at all. */
+        /** The time was up, or the database too slow. The text may be no question at all. */
         public static final AnswerProblem LATE =
                 new AnswerProblem("late", "The answer is late, because the lake is busy or slow. Ask again.");
 

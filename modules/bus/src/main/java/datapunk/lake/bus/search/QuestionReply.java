@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.RequestScope;
+import datapunk.lake.bus.StartupWindow;
 import datapunk.lake.bus.search.AnswersApi.AnswerProblem;
 import datapunk.lake.bus.search.AnswersApi.Reason;
 import datapunk.lake.bus.search.AnswersApi.SearchAnswer;
@@ -15,7 +16,6 @@ import java.util.Set;
 /** What a search shows above its results. A failure becomes the problem of the answer, so that the results still arrive. */
 public record QuestionReply(SearchAnswer answer, Quotes quotes) {
     private static final Set<Reason> PENDING = Set.of(Reason.AMBIGUOUS, Reason.INDEXING, Reason.LATE);
-    private static final Set<String> TIMEOUTS = Set.of("timeout", "load-timeout");
 
     /** Asks for the answer and the quotes at once, as far as they are wanted. It never fails. */
     public static Future<QuestionReply> ask(
@@ -40,9 +40,12 @@ public record QuestionReply(SearchAnswer answer, Quotes quotes) {
                 && !answer.problem().equals(Optional.of(AnswerProblem.LATE));
     }
 
-    /** The bus fails with nothing but faults. */
+    /** A slow database can count as unavailable. If it really is, the search itself fails and says so. */
     private static AnswerProblem describe(Throwable error) {
-        Fault fault = ((FaultException) error).fault();
-        return TIMEOUTS.contains(fault.code()) ? AnswerProblem.LATE : new AnswerProblem(fault.code(), fault.detail());
+        var failure = (FaultException) error; // The bus fails with nothing else.
+        Fault fault = failure.fault();
+        return StartupWindow.isTemporary(failure) || fault.code().equals("load-timeout")
+                ? AnswerProblem.LATE
+                : new AnswerProblem(fault.code(), fault.detail());
     }
 }
