@@ -5,8 +5,10 @@ import com.rtfparserkit.parser.RtfStreamSource;
 import com.rtfparserkit.parser.standard.StandardRtfParser;
 import com.rtfparserkit.rtf.Command;
 import com.rtfparserkit.rtf.CommandType;
+import datapunk.lake.formats.archive.UnpackGuard;
 import java.io.IOException;
 import java.io.InputStream;
+import org.apache.commons.io.function.IORunnable;
 
 /** Some programs name a code page that does not exist, such as 0. The fonts then say which one applies. */
 public final class LenientRtfParser extends StandardRtfParser {
@@ -22,22 +24,24 @@ public final class LenientRtfParser extends StandardRtfParser {
 
     private LenientRtfParser() {}
 
-    /** Passes on the events of RTF up to its end or its first damage. The parser throws any exception for damage. */
+    /** Passes on the events of RTF up to its end or its first damage. */
     public static void read(InputStream rtf, IRtfListener listener) {
         var parser = new LenientRtfParser();
-        try {
-            parser.parse(new RtfStreamSource(rtf), listener);
-        } catch (IOException | RuntimeException _) {
-            parser.flush();
+        boolean isWhole = succeeds(() -> parser.parse(new RtfStreamSource(rtf), listener));
+        if (!isWhole) {
+            // The parser still holds its last few events. They are lost if the damage is among them.
+            succeeds(parser::processDocumentEnd);
         }
     }
 
-    /** The parser still holds its last few events. They are lost if the damage is among them. */
-    private void flush() {
+    private static boolean succeeds(IORunnable step) {
         try {
-            processDocumentEnd();
-        } catch (RuntimeException _) {
-            // The listener already has all that can be read.
+            return UnpackGuard.wrapFailures(() -> {
+                step.run();
+                return true;
+            });
+        } catch (IOException _) {
+            return false;
         }
     }
 
