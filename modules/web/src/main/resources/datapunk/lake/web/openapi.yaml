@@ -5472,6 +5472,8 @@ paths:
       responses:
         '200':
           description: The geofences. In GeoJSON, a circle is a point with the property `radius`.
+          headers:
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Geofences'}
@@ -5511,6 +5513,8 @@ paths:
       responses:
         '200':
           description: The geofence.
+          headers:
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Geofence'}

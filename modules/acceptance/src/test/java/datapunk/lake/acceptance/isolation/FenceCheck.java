@@ -41,6 +41,8 @@ record FenceCheck(Household household, Account member, Consumer<Read> checkRead)
             Case.of(Read.class).forEach(checkRead);
             member.own("POST /api/export/link");
             assertTrue(member.own("GET /api/summary").header("Lake-Stale-Since").isPresent());
+            assertTrue(
+                    member.own("GET /api/geofences").header("Lake-Stale-Since").isPresent());
             assertEquals(List.of(), findWritesNotRefused());
             try (var mqtt = new MqttCheck(household)) {
                 mqtt.assertNotAcknowledged(member);

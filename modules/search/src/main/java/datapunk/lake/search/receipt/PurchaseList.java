@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -45,6 +46,9 @@ public final class PurchaseList {
 
     /** The newest text of each purchase, by its key. */
     private final Map<String, StatedTotal> texts = new LinkedHashMap<>();
+
+    /** The words of all texts of each purchase. */
+    private final Map<String, StringJoiner> wordsByKey = new HashMap<>();
 
     private final Map<String, Set<String>> keysByCode = new HashMap<>();
     private final Map<UUID, String> keysByRecord = new HashMap<>();
@@ -73,7 +77,9 @@ public final class PurchaseList {
                     List.of(text.price(), Math.floorDiv(text.id().time(), Fix.DAY)), _ -> text.sender());
             boolean isRepeated = text.purchase().kind() == PurchaseKind.ORDER && !first.equals(text.sender());
             if (!withRecords.contains(entry.getKey()) && text.price().isPresent() && !isRepeated) {
-                purchases.add(text.purchase());
+                Purchase newest = text.purchase();
+                String words = String.valueOf(wordsByKey.get(entry.getKey()));
+                purchases.add(new Purchase(newest.kind(), newest.price(), newest.source(), newest.parts(), words));
             }
         }
     }
@@ -123,6 +129,9 @@ public final class PurchaseList {
                         .findFirst()
                         .orElse(key);
         texts.merge(known, text, PurchaseList::update);
+        wordsByKey
+                .computeIfAbsent(known, _ -> new StringJoiner(" "))
+                .add(text.purchase().words());
         keysByRecord.put(text.id().item(), known);
         text.codes()
                 .forEach(code ->
@@ -144,12 +153,7 @@ public final class PurchaseList {
                 older.sender(),
                 newer.price(),
                 older.codes(),
-                new Purchase(
-                        described.kind(),
-                        newer.price(),
-                        Source.TEXTS,
-                        described.parts(),
-                        older.purchase().words() + " " + stated.words()));
+                new Purchase(described.kind(), newer.price(), Source.TEXTS, described.parts(), described.words()));
     }
 
     /** Takes the texts about some records, which then no longer count by themselves. */

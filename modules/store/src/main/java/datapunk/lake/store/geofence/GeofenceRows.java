@@ -38,7 +38,7 @@ final class GeofenceRows {
     Future<Geofences> list(Owner owner, Optional<List<String>> ids) {
         String[] wanted = ids.map(some -> some.toArray(String[]::new)).orElse(null);
         return queries.list("geofences", GeofenceRows::readGeofence, owner.shard(), wanted, true)
-                .map(Geofences::new);
+                .map(all -> new Geofences(all, Optional.empty()));
     }
 
     Future<Geofences> read(Owner owner, String id) {

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -55,9 +56,10 @@ public final class GeofenceVerticle extends VerticleBase {
 
     private Future<Geofences> list(ListGeofences asked) {
         return awaitCompaction(asked.owner())
-                .compose(_ -> asked.id()
+                .compose(staleSince -> asked.id()
                         .map(id -> rows.read(asked.owner(), id))
-                        .orElseGet(() -> rows.list(asked.owner(), Optional.empty())));
+                        .orElseGet(() -> rows.list(asked.owner(), Optional.empty()))
+                        .map(found -> new Geofences(found.geofences(), staleSince)));
     }
 
     private Future<Geofences> change(ChangeGeofence asked) {
@@ -84,10 +86,12 @@ public final class GeofenceVerticle extends VerticleBase {
                 .onSuccess(_ -> bus.publish(GeofenceApi.CHANGED, new GeofencesChanged(owner)));
     }
 
-    /** Geofences remain available while compaction is slow or the database accepts no changes. */
-    private Future<Done> awaitCompaction(Owner owner) {
-        return TailApi.foldUnlessFenced(bus, owner)
+    /** Geofences remain available while compaction is slow or the database accepts no changes. It then returns when it began to wait. */
+    private Future<Optional<Instant>> awaitCompaction(Owner owner) {
+        Instant begun = Instant.now();
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner))
                 .timeout(COMPACTION_SECONDS, TimeUnit.SECONDS)
-                .otherwise(Done.DONE);
+                .map(Optional.<Instant>empty())
+                .otherwise(Optional.of(begun));
     }
 }

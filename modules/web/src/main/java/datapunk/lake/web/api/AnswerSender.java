@@ -19,7 +19,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.time.temporal.ChronoUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -103,14 +102,7 @@ public final class AnswerSender {
                 "Server-Timing",
                 served.loadMillis() == 0 ? "memory" : "load;dur=" + (Math.round(served.loadMillis() * 10) / 10.0));
         if (served.staleSince().isPresent()) {
-            // A browser that kept the header would still show it when the database is back and nothing has changed.
-            response.putHeader(
-                            "Lake-Stale-Since",
-                            served.staleSince()
-                                    .get()
-                                    .truncatedTo(ChronoUnit.SECONDS)
-                                    .toString())
-                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            StaleHeader.write(response, served.staleSince().get());
         } else {
             String tag = etag(Caller.of(ctx).owner(), key, answer);
             response.putHeader(HttpHeaders.ETAG, tag)

@@ -16,6 +16,7 @@ import datapunk.lake.bus.store.geofence.GeofenceApi.Geofences;
 import datapunk.lake.bus.store.geofence.GeofenceVisits;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.PeriodParser;
+import datapunk.lake.web.api.StaleHeader;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.request.Params;
@@ -65,7 +66,7 @@ public final class GeofenceRoutes {
             case "geojson" -> true;
             default -> throw Params.malformed("format", "must be json or geojson.");
         };
-        Future<Buffer> encoded = bus.ask(GeofenceApi.LIST, new GeofenceApi.ListGeofences(owner(ctx), Optional.empty()))
+        Future<Buffer> encoded = readStates(ctx, Optional.empty())
                 .compose(all -> ctx.vertx()
                         .executeBlocking(() -> isGeoJson
                                 ? GeofenceJson.encodeGeoJson(all.geofences())
@@ -84,8 +85,16 @@ public final class GeofenceRoutes {
     }
 
     private void read(RoutingContext ctx) {
-        var asked = new GeofenceApi.ListGeofences(owner(ctx), Optional.of(readId(ctx)));
-        send(ctx, 200, JSON, bus.ask(GeofenceApi.LIST, asked).map(GeofenceRoutes::encodeFirst));
+        send(ctx, 200, JSON, readStates(ctx, Optional.of(readId(ctx))).map(GeofenceRoutes::encodeFirst));
+    }
+
+    private Future<Geofences> readStates(RoutingContext ctx, Optional<String> id) {
+        return bus.ask(GeofenceApi.LIST, new GeofenceApi.ListGeofences(owner(ctx), id))
+                .andThen(found -> {
+                    if (found.succeeded()) {
+                        found.result().staleSince().ifPresent(since -> StaleHeader.write(ctx.response(), since));
+                    }
+                });
     }
 
     private void change(RoutingContext ctx) {

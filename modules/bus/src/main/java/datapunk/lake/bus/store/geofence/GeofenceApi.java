@@ -5,6 +5,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,8 +51,12 @@ public final class GeofenceApi {
     /** Asks to remove a geofence. */
     public record RemoveGeofence(Owner owner, String id) implements BusMessage {}
 
-    /** Geofences, by name. */
-    public record Geofences(List<Geofence> geofences) implements BusMessage {
+    /**
+     * Geofences, by name.
+     *
+     * @param staleSince present if their states may lack points that were acknowledged by then
+     */
+    public record Geofences(List<Geofence> geofences, Optional<Instant> staleSince) implements BusMessage {
         public Geofences {
             geofences = List.copyOf(geofences);
         }
