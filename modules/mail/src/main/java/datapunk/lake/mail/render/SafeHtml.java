@@ -30,6 +30,9 @@ final class SafeHtml {
     /** Limits the memory for one email. */
     private static final int MOST_ELEMENTS = 50_000;
 
+    /** The sanitiser compares all attributes of an element with each other. */
+    private static final int MOST_ATTRIBUTES = 100;
+
     private static final String PART = "data-part";
     private static final String ADDRESS = "data-remote";
     private static final Pattern LOADABLE = Pattern.compile("(?i)(?:https?:)?//[^/\\\\\\s]");
@@ -211,7 +214,7 @@ final class SafeHtml {
         @Override
         public void openTag(String name, List<String> pairs) {
             depth += HtmlTextEscapingMode.isVoidElement(name) ? 0 : 1;
-            if (depth >= DEEPEST || ++elements > MOST_ELEMENTS) {
+            if (depth >= DEEPEST || ++elements > MOST_ELEMENTS || pairs.size() > 2 * MOST_ATTRIBUTES) {
                 notices.add(Notice.HTML_TOO_COMPLEX);
             }
             if (notices.contains(Notice.HTML_TOO_COMPLEX)) {

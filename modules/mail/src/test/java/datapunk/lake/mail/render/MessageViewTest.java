@@ -221,7 +221,11 @@ class MessageViewTest {
 
     @Test
     void htmlThatCannotBeShownWholeFallsBackToTheText() throws IOException {
-        for (String html : List.of("<div>".repeat(100_000) + "Deep", "<br>".repeat(60_000), "words ".repeat(400_000))) {
+        for (String html : List.of(
+                "<div>".repeat(100_000) + "Deep",
+                "<br>".repeat(60_000),
+                "words ".repeat(400_000),
+                "<p" + " a".repeat(100_000) + ">")) {
             JsonObject view = html(html);
             assertNull(view.getString("html"));
             assertEquals("Stored text", view.getString("text"));
