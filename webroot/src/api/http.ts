@@ -1,4 +1,5 @@
 import { GENERATION, Generations } from './generation'
+import { readJson } from './json'
 import { trackRead } from './open-reads'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
@@ -97,7 +98,7 @@ export async function send(path: string, init?: RequestInit): Promise<Response> 
 
 export async function getJson<T>(path: string, signal?: AbortSignal): Promise<T> {
   const answer = await send(path, signal ? { signal } : undefined)
-  return translateTowns((await trackRead(answer.json())) as T)
+  return translateTowns((await trackRead(readJson(answer))) as T)
 }
 
 export const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })

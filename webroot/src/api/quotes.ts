@@ -1,5 +1,6 @@
 import type { Schemas } from '../schema'
 import { send } from './http'
+import { readJson } from './json'
 import type { SearchRequest } from './search'
 
 export type Quote = Schemas['Quote']
@@ -8,5 +9,5 @@ export type Quote = Schemas['Quote']
 export async function findQuotes({ q, zone, kind, person, place, from, to }: SearchRequest, signal: AbortSignal): Promise<Quote[]> {
   const body = JSON.stringify({ q, zone, kind, person, place, from, to, linked: true })
   const response = await send('/api/search/quotes', { method: 'POST', headers: { 'content-type': 'application/json' }, body, signal })
-  return ((await response.json()) as { quotes: Quote[] }).quotes
+  return ((await readJson(response)) as { quotes: Quote[] }).quotes
 }

@@ -1,5 +1,6 @@
 import type { Schemas } from '../schema'
 import { getJson, putJson, send } from './http'
+import { readJson } from './json'
 
 export type SearchMode = Schemas['SearchMode']
 export type FilterType = ParsedFilter['type']
@@ -45,7 +46,7 @@ export async function search(request: SearchRequest, signal: AbortSignal): Promi
   const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
   if (query.length <= MAX_QUERY_STRING) return getJson(`/api/search?${query}`, signal)
   const response = await send('/api/search', { method: 'POST', headers: JSON_BODY, body: JSON.stringify(Object.fromEntries(given)), signal })
-  return (await response.json()) as SearchResponse
+  return (await readJson(response)) as SearchResponse
 }
 
 /** The photos that show the subject of a search, according to Immich. */
