@@ -96,6 +96,18 @@ public record ReceiptText(String sender, String subject, String body) {
             PurchaseKind.EVENT,
                     new Keywords("concert-, festival, theatre, theater-, konzert-, veranstaltung, eintrittskarte-")));
 
+    private static final int MAX_CHARS = 50_000;
+    private static final int HEADING_CHARS = 1000;
+    private static final Keywords INVOICE = new Keywords("invoice, receipt, bill, -rechnung-, quittung, -beleg");
+
+    /** Returns what is read of a text. A long one is a report, a contract or a book, unless it begins as an invoice. */
+    static String selectPart(String text) {
+        if (text.length() <= MAX_CHARS) {
+            return text;
+        }
+        return INVOICE.occurIn(text.substring(0, HEADING_CHARS)) ? text.substring(0, MAX_CHARS) : "";
+    }
+
     private static Pattern compile(String expression) {
         return Pattern.compile("(?iU)" + expression);
     }

@@ -49,9 +49,6 @@ public final class TotalFinder {
             "Category Promotions",
             "Kategorie Werbung");
 
-    /** A longer text is a report, a contract or a book. */
-    private static final int MAX_CHARS = 50_000;
-
     /** The results of the latest request, by the versions of their records. */
     private SoftReference<Map<Long, Optional<StatedTotal>>> kept = new SoftReference<>(Map.of());
 
@@ -89,7 +86,7 @@ public final class TotalFinder {
         }
         String body = Stream.concat(
                         Stream.of(item.texts().body()), item.files().stream().map(FeedItem.FileText::text))
-                .filter(text -> text.length() <= MAX_CHARS)
+                .map(ReceiptText::selectPart)
                 .collect(Collectors.joining("\n"));
         boolean isEmail = item.kind() == ObservationKind.MESSAGE;
         String sender = isEmail

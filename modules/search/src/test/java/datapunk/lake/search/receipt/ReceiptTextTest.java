@@ -18,6 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is read from emails without markup. */
 class ReceiptTextTest {
     @ParameterizedTest
+    @CsvSource({"Invoice R-1, true", "Ihre Mobilfunkrechnung, true", "Annual report, false"})
+    void aLongTextCountsIfItBeginsAsAnInvoice(String heading, boolean counts) {
+        String text = heading + "\nTotal: EUR 32.00\n" + "These terms apply. ".repeat(5000);
+
+        assertEquals(counts, LabelledTotal.find(ReceiptText.selectPart(text)).isPresent());
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             Optional parking: EUR 14.00 a day ~Total: EUR 267.00 | 267.00 EUR
             Gesamtbetrag 267,00 € | 267.00 EUR
