@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /** The summary of an import: what arrived, what went wrong, and each note of the readers once. */
 public final class LedgerSummary {
     private static final int NAMES = 3;
-    /** Readers join their notes with spaces. Advice such as "Use --zone" belongs to the sentence before it. */
-    private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z])(?!Use )");
+    /** Readers join their notes with spaces. Advice such as "Use --zone", or a limit, belongs to the sentence before it. */
+    private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z])(?!Use |The limit is )");
 
     private final JsonObject ledger;
     private final List<JsonObject> files;

@@ -20,7 +20,7 @@ final class BalanceCheck {
     void report(Sink sink) {
         if (wrong > 0) {
             sink.assumed("The balances of " + (wrong == 1 ? "1 statement" : wrong + " statements")
-                    + " do not add up: the entries give " + example + ". All entries were imported.");
+                    + " do not add up: the entries give " + example + ". No entry was left out because of this.");
         }
     }
 }

@@ -27,6 +27,10 @@ final class MaskingSink implements Sink {
     @Override
     public void reject(String reason, String field, long position, String fragment) {
         sink.reject(reason, field, position, AccountNumbers.maskStrictly(fragment.replace("\0", "")));
+        if (reason.equals("value-too-long")) {
+            assumed(
+                    "Some entries are too long, and were rejected. The limit is 100,000 characters for an entry, and 1,000 for a name.");
+        }
     }
 
     @Override

@@ -57,7 +57,7 @@ final class RunningBalance {
     void report(Sink sink) {
         if (countWrongSteps() > 0) {
             sink.assumed("The balances do not follow from the amounts in " + countWrongSteps() + " of " + (steps + 1)
-                    + " rows, so entries may be missing. All entries were imported.");
+                    + " rows, so entries may be missing. No entry was left out because of this.");
         }
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.booking;
 
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.limit.LimitException;
@@ -45,19 +46,20 @@ public final class EmailBookings {
     /** Adds the records of an email, after its own. An HTML part or a bundle beyond a limit gives none. */
     public void add(Email email, ItemBudget budget) {
         List<Booking> bookings = new ArrayList<>();
-        email.html().forEach(html -> bookings.addAll(readWithinLimits(() -> readMarkup(html, budget))));
-        email.passes().forEach(pass -> bookings.addAll(readWithinLimits(() -> readPasses(pass.get(), budget))));
+        email.html().forEach(html -> bookings.addAll(readWithinLimits(email, () -> readMarkup(html, budget))));
+        email.passes().forEach(pass -> bookings.addAll(readWithinLimits(email, () -> readPasses(pass.get(), budget))));
         if (!bookings.isEmpty()) {
             writer.write(bookings, EmailRecords.BOOKINGS, describe(email));
         }
     }
 
-    private List<Booking> readWithinLimits(Supplier<List<Booking>> reader) {
+    private List<Booking> readWithinLimits(Email email, Supplier<List<Booking>> reader) {
         try {
             return reader.get();
         } catch (LimitException e) {
             sink.count("bookings_over_limit");
-            sink.assumed("Some emails were stored without their bookings. " + e.getMessage());
+            sink.assumed(
+                    OversizedItems.nameEmail(email.item()) + " was stored without its bookings. " + e.getMessage());
             return List.of();
         }
     }

@@ -67,9 +67,7 @@ final class CalendarItems {
         } else if (stated.isPresent() && start.isEmpty()) {
             sink.reject("time-invalid", stated.get().name(), component.position(), component.fragment());
         } else {
-            if (component.isCut()) {
-                sink.reject("component-too-long", "", component.position(), component.fragment());
-            }
+            component.reportIfCut(sink);
             sink.record(item(component, calendar, zones, start, body(component, budget)));
         }
     }

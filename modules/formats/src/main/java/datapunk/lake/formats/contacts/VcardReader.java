@@ -136,9 +136,7 @@ public final class VcardReader implements FormatReader {
     }
 
     private static void add(Component card, VcardPerson people, Sink sink) {
-        if (card.isCut()) {
-            sink.reject("contact-too-long", "", card.position(), card.fragment());
-        }
+        card.reportIfCut(sink);
         if (card.properties().isEmpty()) {
             sink.reject("contact-empty", "", card.position(), card.fragment());
         } else if (isGroup(card)) {

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.OversizedItems;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.booking.EmailBookings;
@@ -55,7 +56,7 @@ final class Mails {
         ItemRecord item = MessageItem.add(message, separated, times, keys, sink);
         if (message.getBudget().isExceeded()) {
             sink.count("emails_over_limit");
-            sink.assumed("Of some emails, only the beginning can be searched. "
+            sink.assumed(OversizedItems.nameEmail(item) + " can be searched only in its beginning. "
                     + ItemBudget.describeLimit().getMessage());
         }
         addBookings(message, item);

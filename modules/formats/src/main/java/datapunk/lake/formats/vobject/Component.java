@@ -1,6 +1,7 @@
 package datapunk.lake.formats.vobject;
 
 import datapunk.lake.formats.AttributesBuilder;
+import datapunk.lake.formats.Sink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +60,13 @@ public final class Component {
         }
     }
 
-    /** Whether it was so long that a part of it had no room. */
-    public boolean isCut() {
-        return size >= MOST;
+    /** Says in the report that it was cut, if it was. */
+    public void reportIfCut(Sink sink) {
+        if (size >= MOST) {
+            sink.count("texts_cut");
+            sink.assumed(
+                    "Some contacts or appointments were too long, and only their beginning was kept. The limit is about 4 million characters.");
+        }
     }
 
     /** The components within this one. */

@@ -42,18 +42,19 @@ class ItemLimitsTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final String BUDGET = "The limit is 64 MiB for all that one item expands to.";
     private static final String REJECTED = "Some items or attachments are too large, and were rejected. ";
-    private static final String WITHOUT_BOOKINGS = "Some emails were stored without their bookings. ";
+    private static final String WITHOUT_BOOKINGS =
+            "The email of 2024-03-11 10:00 UTC was stored without its bookings. ";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            package.eml              | 1   | without their bookings
-            id-references.eml        | 1   | without their bookings
-            item-references.eml      | 1   | without their bookings
-            shared-text.eml          | 1   | without their bookings
-            too-many-bookings.eml    | 1   | without their bookings
-            large-passes.eml         | 1   | without their bookings
-            open-formatting.eml      | 1   | only the beginning
-            misnested-formatting.eml | 1   | only the beginning
+            package.eml              | 1   | without its bookings
+            id-references.eml        | 1   | without its bookings
+            item-references.eml      | 1   | without its bookings
+            shared-text.eml          | 1   | without its bookings
+            too-many-bookings.eml    | 1   | without its bookings
+            large-passes.eml         | 1   | without its bookings
+            open-formatting.eml      | 1   | only in its beginning
+            misnested-formatting.eml | 1   | only in its beginning
             open-formatting.enex     | 1   | only their beginning
             large-passes.pkpasses    | 0   | rejected
             long-translation.pkpass  | 0   | rejected
