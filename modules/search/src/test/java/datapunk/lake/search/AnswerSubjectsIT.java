@@ -175,19 +175,20 @@ class AnswerSubjectsIT {
 
     @Test
     void tellsAKeyNothingAboutOtherKinds() {
-        for (String question : List.of(
-                "how far did I run in Japan",
-                "how far did I run in Peru",
-                "runs per country",
-                "my top artists",
-                "last call with Ole",
-                "where was I on 11 April 2019")) {
-            assertEquals(Outcome.NONE, lake.answer(ask(owner, question).allowed(KindGroup.HEALTH)), question);
+        for (String question : List.of("runs per country", "my top artists", "where was I on 11 April 2019")) {
+            assertEquals(
+                    "api-key-forbidden",
+                    explainRefusal(question, KindGroup.HEALTH).orElseThrow().code(),
+                    question);
         }
+        // The reason is the same whether or not the account has the place or the person.
         assertEquals(
-                Outcome.NONE,
-                lake.answer(ask(owner, "last call with Maja Holm").allowed(KindGroup.MAIL, KindGroup.CONTACTS)));
-        assertEquals(Outcome.NONE, lake.answer(ask(owner, "last call with Ole").allowed(KindGroup.CHATS)));
+                explainRefusal("how far did I run in Peru", KindGroup.HEALTH),
+                explainRefusal("how far did I run in Japan", KindGroup.HEALTH));
+        for (KindGroup group : List.of(KindGroup.HEALTH, KindGroup.CHATS)) {
+            assertEquals(explainRefusal("last call with Ulf", group), explainRefusal("last call with Ole", group));
+        }
+        explainRefusal("last call with Maja Holm", KindGroup.MAIL, KindGroup.CONTACTS);
         assertEquals(
                 "2019-04-05",
                 describe(lake.answer(
@@ -198,6 +199,17 @@ class AnswerSubjectsIT {
                 .orElseThrow()
                 .toString()
                 .matches(".*(Kyoto|Inn).*"));
+    }
+
+    /** Checks that a key gets no answer, and returns the reason that it is given. */
+    private Optional<AnswersApi.AnswerProblem> explainRefusal(String question, KindGroup... allowed) {
+        try {
+            assertEquals(Outcome.NONE, lake.answer(ask(owner, question).allowed(allowed)), question);
+            return Optional.empty();
+        } catch (FaultException e) {
+            return Optional.of(
+                    new AnswersApi.AnswerProblem(e.fault().code(), e.fault().detail()));
+        }
     }
 
     /** The account data repeats one play at its time, and an offline one at the time of its upload. */

@@ -100,6 +100,7 @@ final class SlowTextSearch {
         return text.toString();
     }
 
+    @SuppressWarnings("JdkObsolete") // Only hitEnd tells whether a longer text could match.
     private boolean mayContinue(String start) {
         Matcher matcher = pattern.matcher(new CountedText(start, 100_000));
         try {

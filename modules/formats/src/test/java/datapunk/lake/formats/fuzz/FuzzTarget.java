@@ -38,7 +38,7 @@ enum FuzzTarget {
             return List.of(readSeed("pass.txt"), SampleFiles.of("pkpass"));
         }
 
-        /** A text is both the fields and the translations, because each parser ignores the other's syntax. */
+        // A text is both the fields and the translations, because each parser ignores the other's syntax.
         @Override
         byte[] createFile(byte[] input, Amplifier amplifier) {
             byte[] content = amplifier.repeat(input);
@@ -122,6 +122,7 @@ enum FuzzTarget {
     },
     ICALENDAR("ics");
 
+    @SuppressWarnings("ImmutableEnumChecker") // It is from List.of.
     private final List<String> formats;
 
     FuzzTarget(String... formats) {
