@@ -219,6 +219,36 @@ class MediaIT {
         assertArrayEquals(photo(1), media.bytes(url + "/original"));
     }
 
+    /** A restore leaves this state for the files of a folder that is gone. */
+    @Test
+    void restoredFilesOfAFolderAreServedFromTheStoreAndGoWithTheirItems() throws Exception {
+        byte[] mailbox = mailbox(mail("r1", "one"), mail("r2", "two"));
+        byte[] grown = mailbox(mail("r1", "one"), mail("r2", "two"), mail("r3", "later"));
+        Path file = write("disk/1.jpg", photo(1));
+        write("disk/a.mbox", mailbox);
+        load(file.getParent());
+        for (var restored : Map.of("1.jpg", photo(1), "a.mbox", grown).entrySet()) {
+            Path stored = stored(restored.getValue());
+            Files.createDirectories(stored.getParent());
+            Files.write(stored, restored.getValue());
+            Files.delete(file.resolveSibling(restored.getKey()));
+            sql("update media_source set key = '1/%s' where name = 'disk/%s'"
+                    .formatted(stored.getFileName(), restored.getKey()));
+        }
+
+        media.http().post("/api/media/scan", JsonObject.of());
+        lake.settle();
+        String url = media.url("media", "1.jpg");
+        assertArrayEquals(photo(1), media.bytes(url + "/original"));
+        assertEquals(file.toString(), media.http().json(url).getString("where"));
+        assertEquals(mail("r2", "two"), media.text(media.url("mail", "r2") + "/original"));
+
+        undoLeavesNothing();
+        imports.clear();
+        List<Path> copies = List.of(stored(photo(1)), stored(grown));
+        Await.until("they are deleted", () -> copies.stream().noneMatch(Files::exists));
+    }
+
     /** A recovery to before an undo leaves this state: the rows are there, and the file is not. */
     @Test
     void aDeletedUploadSaysToUploadItAgain() throws Exception {

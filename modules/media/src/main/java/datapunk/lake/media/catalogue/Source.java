@@ -24,7 +24,7 @@ public record Source(
         COPY,
         /** Uploaded. */
         UPLOAD,
-        /** Imported by path or URL. */
+        /** Imported by path or URL. It has a key if a restore has put it into the store. */
         PATH,
         /** A JPEG made from an upload that was not kept. */
         PREVIEW;

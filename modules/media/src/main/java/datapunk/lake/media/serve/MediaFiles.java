@@ -11,7 +11,6 @@ import datapunk.lake.bus.store.photos.PhotoFilesApi;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.MediaFaults;
-import datapunk.lake.media.catalogue.Source;
 import datapunk.lake.media.image.MetadataEraser;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.source.Sources;
@@ -108,7 +107,8 @@ public final class MediaFiles {
                 throw MediaFaults.NOT_COPIED.exception();
             }
         }
-        boolean isOutside = locations.stream().anyMatch(one -> one.source().origin() == Source.Origin.PATH);
+        boolean isOutside =
+                locations.stream().anyMatch(one -> one.source().key().isEmpty());
         throw (isOutside ? MediaFaults.MOVED : MediaFaults.DELETED).exception();
     }
 

@@ -71,9 +71,10 @@ public final class Sources {
         if (Files.exists(local)) {
             return Address.of(local);
         }
-        // Without a shared store, it may be in another data folder on this machine.
+        // Without a shared store, it may be in another data folder on this machine. A user's own file is no substitute.
+        boolean isStoredElsewhere = path.endsWith(key) && !BucketUrl.isUrl(path);
         return shared.map(store -> new Address(store, key))
-                .orElseGet(() -> Address.of(BucketUrl.isUrl(path) ? local : Path.of(path)));
+                .orElseGet(() -> Address.of(isStoredElsewhere ? Path.of(path) : local));
     }
 
     /** Size and time of a file, if it exists. {@code key} is empty unless the lake keeps it. */

@@ -128,10 +128,13 @@ final class ImportScan {
     }
 
     private void scan(List<Input> inputs) throws IOException {
+        Map<String, Source> restored = new HashMap<>();
+        String[] paths = inputs.stream().map(Input::path).toArray(String[]::new);
+        catalogue.read("scan_restored", Source::of, owner.shard(), paths).forEach(one -> restored.put(one.path(), one));
         List<Source> found = new ArrayList<>();
         for (Input input : inputs) {
             if (!lines(input.name()).isEmpty()) {
-                source(input).ifPresent(found::add);
+                source(input, Optional.ofNullable(restored.get(input.path()))).ifPresent(found::add);
             }
         }
         UUID[] ids = found.stream().map(Source::id).toArray(UUID[]::new);
@@ -147,10 +150,13 @@ final class ImportScan {
         }
     }
 
-    private Optional<Source> source(Input input) throws IOException {
+    private Optional<Source> source(Input input, Optional<Source> restored) throws IOException {
         boolean uploaded = !input.key().isEmpty();
         try {
             Optional<StoredObject> file = workspace.sources().find(input.path(), input.key());
+            if (file.isEmpty() && restored.isPresent() && workspace.sources().isUnchanged(restored.get())) {
+                return restored;
+            }
             complete &= file.isPresent();
             return file.map(now -> Source.create(
                     uploaded ? Source.Origin.UPLOAD : Source.Origin.PATH,

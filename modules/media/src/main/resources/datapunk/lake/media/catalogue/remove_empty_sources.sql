@@ -1,4 +1,5 @@
--- Removes up to 5,000 sources without locations, and releases those that the lake made. $2: the place of its store.
+-- Removes up to 5,000 sources without locations, and releases those that the lake made or restored.
+-- $2: the place of its store.
 with removed as (
     delete from media_source
     where shard_key = $1 and id = any (array(
@@ -8,8 +9,11 @@ with removed as (
     returning origin, place, key
 ), released as (
     insert into original_lock (shard_key, place, key, deleting, until)
-    select distinct $1::int, case when $2 = 'shared' or place = 'shared' then $2 else place end, key, true, now()
-    from removed where origin in ('copy', 'preview')
+    select $1::int, case when $2 = 'shared' or place in ('shared', '', 'moved') then $2 else place end, key, true, now()
+    from removed where origin <> 'upload' and key <> ''
+    union
+    -- A restored file has the place of its import, which may have been another host.
+    select $1::int, $2, key, true, now() from removed where origin = 'path' and key <> ''
     on conflict (shard_key, place, key) do nothing
 )
 select from removed

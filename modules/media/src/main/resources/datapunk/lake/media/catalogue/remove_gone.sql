@@ -15,7 +15,7 @@ with gone as (
     limit 5000
 ), copies as (
     update media_source set dirty = true
-    where shard_key = $1 and origin = 'copy' and id in (select source from gone)
+    where shard_key = $1 and (origin = 'copy' or origin = 'path' and key <> '') and id in (select source from gone)
 )
 delete from media_file f using gone g
 where f.shard_key = $1 and (f.item, f.source, f.entry, f.start) = (g.item, g.source, g.entry, g.start)

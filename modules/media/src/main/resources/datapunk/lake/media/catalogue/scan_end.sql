@@ -1,7 +1,8 @@
--- Records the scan of an import ($2), and forgets the earlier versions of files that it has found again.
+-- Records the scan of an import ($2), and forgets the earlier versions of files that it has found again, unless the
+-- lake has stored them.
 -- The sources are grouped, because without statistics a join would compare each of them with all others.
 with versions as materialized (
-    select array_agg(id) as ids, array_agg(id) filter (where scanned_by = $2) as found
+    select array_agg(id) filter (where key = '') as ids, array_agg(id) filter (where scanned_by = $2) as found
     from media_source where shard_key = $1 and origin = 'path'
     group by path, place
     having count(*) > 1

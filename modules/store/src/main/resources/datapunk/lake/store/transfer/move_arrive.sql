@@ -6,7 +6,7 @@ with asked (shard_key, epoch, place) as (
     update import i set place = case when given @> '[{"kept": true}]' then a.place else 'moved' end
     from asked a where i.shard_key = a.shard_key and given <> '[]'
 ), media as (
-    update media_source s set place = case when origin = 'path' then 'moved' else a.place end
+    update media_source s set place = case when key = '' then 'moved' else a.place end
     from asked a where s.shard_key = a.shard_key
 ), recorded as (
     insert into audit_entry (shard_key, action, actor) select shard_key, 'account-moved', 'administrator' from asked

@@ -11,7 +11,7 @@ with asked (shard_key, places) as (
     from imports cross join jsonb_array_elements(given) g
     where not (g ->> 'kept')::boolean and not sample and place <> 'moved'
     union
-    select path from media_source join asked using (shard_key) where origin = 'path' and place <> 'moved'
+    select path from media_source join asked using (shard_key) where key = '' and place <> 'moved'
     union
     select path from watched_folder join asked using (shard_key)
     order by 1
