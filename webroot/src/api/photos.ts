@@ -65,4 +65,4 @@ export async function convert(id: string, to: string, signal: AbortSignal): Prom
 }
 
 export const mediaStatus = () => getJson<MediaStatus>('/api/media/status')
-export const confirmCopy = () => send('/api/media/copy', { method: 'POST' })
+export const retryCopy = () => send('/api/media/copy', { method: 'POST' })

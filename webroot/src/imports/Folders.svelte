@@ -37,6 +37,7 @@
       <li>
         <p><b>{f.path}</b> <button class="link" disabled={busy} aria-label="{w.add.leaveFolder}: {f.path}" onclick={() => leave(f.path)}>{w.add.leaveFolder}</button></p>
         {#if f.without.length}<p class="dim">{w.add.kindsWithout(kindNames(f.without))}</p>{/if}
+        {#if !f.keep}<p class="dim">{w.importFindings.noCopies}</p>{/if}
         {#each f.files.slice(0, FILES) as file (file.path)}
           <p class="dim">{w.add.folderFile[file.state](file.path)} <span class="num">{recentDay(Date.parse(file.at))}</span></p>
         {:else}<p class="dim">{w.add.foldersText}</p>{/each}

@@ -2,9 +2,10 @@
   import type { Ledger } from '../api/types'
   import { w } from '../words'
   import { bytes } from '../words/format'
+  import InputStates from './InputStates.svelte'
   import StatementQuestion from './StatementQuestion.svelte'
 
-  /** The archives that were mostly not understood, the tables that may be bank statements, and the comparison with an archive's own counts. */
+  /** The archives that were mostly not understood, the tables that may be bank statements, the comparison with an archive's own counts, and the files that are still needed. */
   let { ledger }: { ledger: Ledger } = $props()
 
   const AUTOMATIC = { currency: 'auto', account: 'auto', decimalMark: 'auto', dateOrder: 'auto' }
@@ -33,6 +34,7 @@
     {#if matching.length}<p class="dim">{w.importFindings.matches(matching)}</p>{/if}
   </div>
 {/if}
+{#if ledger.inputs}<InputStates inputs={ledger.inputs} />{/if}
 
 <style>
   div {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import HardDrive from '@lucide/svelte/icons/hard-drive'
   import { onMount } from 'svelte'
-  import { confirmCopy, mediaStatus } from '../api/photos'
+  import { mediaStatus, retryCopy } from '../api/photos'
   import { bytes } from '../words/format'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
@@ -16,14 +16,14 @@
     if (status.latest?.locating) return w.photos.locating
     return status.latest?.thumbnailsPending ? w.photos.preparing(status.latest.thumbnailsPending) : ''
   })
-  const start = () => confirmCopy().then(() => status.load(), (e: unknown) => lake.report(e))
+  const retry = () => retryCopy().then(() => status.load(), (e: unknown) => lake.report(e))
 </script>
 
-{#if copy?.state === 'waiting' || copy?.state === 'no-space'}
+{#if copy?.state === 'no-space'}
   <div class="card note" data-testid="copy-notice">
     <HardDrive size={20} strokeWidth={1.75} aria-hidden="true" />
-    <p role="status">{(copy.state === 'waiting' ? w.photos.copyWaiting : w.photos.noSpace)(copy.files, bytes(copy.bytes), bytes(copy.freeBytes))}</p>
-    <button class="button primary" onclick={start}>{copy.state === 'waiting' ? w.photos.copy(bytes(copy.bytes)) : w.tryAgain}</button>
+    <p role="status">{w.photos.noSpace(copy.files, bytes(copy.bytes), bytes(copy.freeBytes))}</p>
+    <button class="button primary" onclick={retry}>{w.tryAgain}</button>
   </div>
 {/if}
 {#if progress}<p class="dim small num" data-testid="media-progress">{progress}</p>{/if}

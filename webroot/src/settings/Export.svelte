@@ -17,13 +17,14 @@
   let format = $derived<Format>(trip && (what === 'moves' || what === 'points') ? 'gpx' : EXPORTS[what][0])
   let first = $state('')
   let last = $state('')
-  let originals = $state(false)
+  let chosenOriginals = $state<boolean | undefined>()
   let work = $state.raw<AbortController | undefined>()
   let progress = $state.raw<ExportProgress | undefined>()
   let message = $state('')
   const formats = $derived<readonly Format[]>(EXPORTS[what])
   const kinds = $derived((Object.keys(EXPORTS) as Export[]).filter((kind) => !trip || (kind !== 'contacts' && kind !== 'trips')))
   const isLimited = $derived(!!(trip || first || last))
+  const originals = $derived(chosenOriginals ?? !isLimited)
   const percent = $derived(progress ? Math.round(shareDone(progress) * 100) : 0)
 
   $effect(() => {
@@ -80,7 +81,7 @@
       {#each formats as f (f)}<label><input type="radio" name="format" value={f} checked={f === format} onchange={() => (format = f)} />{s.formats[f]}</label>{/each}
       {#if what === 'everything'}
         <p class="dim">{isLimited ? s.exportPeriod : s.exportEverything}</p>
-        <label><input type="checkbox" bind:checked={originals} aria-describedby="export-originals" />{s.withOriginals}</label>
+        <label><input type="checkbox" bind:checked={() => originals, (on) => (chosenOriginals = on)} aria-describedby="export-originals" />{s.withOriginals}</label>
         <p class="dim" id="export-originals">{isLimited ? s.periodOriginalsText : s.withOriginalsText}</p>
       {:else if isLimited && (what === 'documents' || what === 'items')}
         <p class="dim">{s.exportUndated}</p>

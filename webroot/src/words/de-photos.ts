@@ -93,9 +93,7 @@ export const photos: typeof en = {
 
   locating: 'Dateien werden gesucht …',
   preparing: (n) => `Vorschaubilder werden erstellt: noch ${count(n)}. Sichtbare Fotos kommen zuerst.`,
-  copyWaiting: (files, size, free) => `Zum Anzeigen ${files === 1 ? 'muss' : 'müssen'} ${plural(files, 'Datei', 'Dateien')} aus komprimierten Archiven kopiert werden. Das belegt ${size}; frei sind ${free}.`,
   noSpace: (files, size, free) => `Zu wenig Speicherplatz, um ${plural(files, 'Datei', 'Dateien')} aus komprimierten Archiven zu kopieren: ${size} benötigt, ${free} frei.`,
-  copy: (size) => `${size} kopieren`,
   copying: (files, size) => `Kopieren aus Archiven: noch ${plural(files, 'Datei', 'Dateien')} (${size}).`,
 
   viewer: 'Fotoansicht',

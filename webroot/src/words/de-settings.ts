@@ -224,7 +224,7 @@ export const settings: typeof import('./en-settings').settings = {
   exportEverything: 'Alle Einträge, auch ausgeblendete, mit Korrekturen und Notizen. Du kannst diese Datei in einen anderen Lake importieren.',
   exportItems: 'E-Mails, Fotodetails, Termine, Kontakte, Trainings und mehr.',
   withOriginals: 'Mit Originalen',
-  withOriginalsText: 'Hochgeladene Dateien, Fotos, Videos, Dokumente und E-Mails. Passwörter darin werden nicht maskiert.',
+  withOriginalsText: 'Importierte Dateien, Fotos, Videos, Dokumente und E-Mails. Passwörter darin werden nicht maskiert.',
   exportTrip: 'Reise exportieren',
   exportFirst: 'Erster Tag (optional)',
   exportLast: 'Letzter Tag (optional)',

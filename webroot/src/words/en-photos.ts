@@ -92,9 +92,7 @@ export const photos = {
 
   locating: 'Locating files…',
   preparing: (n: number) => `Creating thumbnails: ${count(n)} left. Visible photos come first.`,
-  copyWaiting: (files: number, size: string, free: string) => `${plural(files, 'file')} in compressed archives must be copied into the lake to be shown. This takes ${size} of the ${free} that are free.`,
   noSpace: (files: number, size: string, free: string) => `Not enough disk space to copy ${plural(files, 'file')} out of compressed archives: ${size} needed, ${free} free.`,
-  copy: (size: string) => `Copy ${size}`,
   copying: (files: number, size: string) => `Copying from archives: ${plural(files, 'file')} (${size}) left.`,
 
   viewer: 'Photo viewer',

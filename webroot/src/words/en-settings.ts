@@ -226,7 +226,7 @@ export const settings = {
   exportEverything: 'All records, edits, notes and hidden items. You can import this file into another lake.',
   exportItems: 'Emails, photo details, appointments, contacts, workouts and more.',
   withOriginals: 'Include originals',
-  withOriginalsText: 'Uploaded files, photos, videos, documents and emails. Passwords in them are not masked.',
+  withOriginalsText: 'Imported files, photos, videos, documents and emails. Passwords in them are not masked.',
   exportTrip: 'Export trip',
   exportFirst: 'First day (optional)',
   exportLast: 'Last day (optional)',

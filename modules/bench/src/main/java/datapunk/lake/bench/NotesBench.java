@@ -25,10 +25,9 @@ final class NotesBench extends LargeFileBench {
         return EvernoteNotebook.write(file, bytes);
     }
 
-    /** Confirms the copy of the attachments, which waits above 1 GB, and checks that one of them can be opened. */
+    /** Waits for the copy of the attachments, and checks that one of them can be opened. */
     @Override
     void awaitAttachments(LakeProcess lake) throws IOException, InterruptedException {
-        lake.post("/api/media/copy", new JsonObject());
         while (readCopyState(lake).equals("running")) {
             lake.pause(POLL_MILLIS);
         }

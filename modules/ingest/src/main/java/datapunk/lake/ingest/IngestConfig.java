@@ -20,6 +20,7 @@ import java.util.function.LongSupplier;
  * @param readers the readers of all formats
  * @param clock tells which records lie in the future
  * @param maskSecrets whether passwords, tokens and card numbers are masked
+ * @param keepOriginals whether the files of watched folders are copied by default
  */
 record IngestConfig(
         ImportLimits limits,
@@ -29,8 +30,10 @@ record IngestConfig(
         Duration pollInterval,
         FormatReaders readers,
         Clock clock,
-        boolean maskSecrets) {
-    static IngestConfig standard(FileStores stores, LongSupplier freeBytes, boolean maskSecrets) {
+        boolean maskSecrets,
+        boolean keepOriginals) {
+    static IngestConfig standard(
+            FileStores stores, LongSupplier freeBytes, boolean maskSecrets, boolean keepOriginals) {
         return new IngestConfig(
                 ImportLimits.ofThisProcess(),
                 RetryPolicy.DEFAULT,
@@ -39,6 +42,7 @@ record IngestConfig(
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),
                 Clock.systemUTC(),
-                maskSecrets);
+                maskSecrets,
+                keepOriginals);
     }
 }

@@ -77,12 +77,18 @@ public final class IngestModule implements LakeModule {
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown; must not block
      */
     public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes) {
-        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, true);
+        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, true, true);
     }
 
     /** The same with uploads and buckets. @param maskSecrets false to store passwords, tokens and card numbers as they are */
-    public IngestModule(Vertx vertx, Bus bus, FileStores stores, LongSupplier freeBytes, boolean maskSecrets) {
-        this(vertx, bus, IngestConfig.standard(stores, freeBytes, maskSecrets));
+    public IngestModule(
+            Vertx vertx,
+            Bus bus,
+            FileStores stores,
+            LongSupplier freeBytes,
+            boolean maskSecrets,
+            boolean keepOriginals) {
+        this(vertx, bus, IngestConfig.standard(stores, freeBytes, maskSecrets, keepOriginals));
     }
 
     /** A module with other limits and intervals, for tests. */
@@ -161,7 +167,8 @@ public final class IngestModule implements LakeModule {
                 .compose(_ -> deploy(new ImportVerticle(
                         bus, jobs, resumer, rereadable, config.stores().buckets())))
                 .compose(_ -> deploy(new StatementVerticle(bus, source, walkFunction)))
-                .compose(_ -> deploy(new FolderVerticle(bus, config.readers(), config.stores(), FOLDERS_INTERVAL)))
+                .compose(_ -> deploy(new FolderVerticle(
+                        bus, config.readers(), config.stores(), FOLDERS_INTERVAL, config.keepOriginals())))
                 .compose(_ -> deploy(new LiveVerticle(
                         bus,
                         () -> new MessageStages(config.clock(), localityOfCell, liveMetrics, config.maskSecrets()))))

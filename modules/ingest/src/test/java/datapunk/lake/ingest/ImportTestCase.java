@@ -82,6 +82,7 @@ abstract class ImportTestCase {
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),
                 Clock.systemUTC(),
+                true,
                 true);
         return new IngestModule(
                 itsVertx, itsBus, config, walk, () -> cell -> new Locality("", "", "", "", "", "town" + cell % 7));

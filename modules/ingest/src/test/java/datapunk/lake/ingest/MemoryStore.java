@@ -94,6 +94,7 @@ final class MemoryStore {
                             Optional.empty(),
                             Set.of(),
                             Map.of(),
+                            Map.of(),
                             List.of(),
                             List.of(),
                             Optional.empty());

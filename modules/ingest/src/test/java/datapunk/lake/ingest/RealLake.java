@@ -124,7 +124,8 @@ final class RealLake implements AutoCloseable {
                 Duration.ofMillis(400),
                 readers,
                 clock,
-                mask);
+                mask,
+                true);
     }
 
     <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) throws Exception {

@@ -24,6 +24,7 @@ import datapunk.lake.media.face.FaceService;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.image.Tools;
 import datapunk.lake.media.image.VideoConverter;
+import datapunk.lake.media.keep.InputKeeper;
 import datapunk.lake.media.serve.BackgroundThumbnails;
 import datapunk.lake.media.serve.Conversions;
 import datapunk.lake.media.serve.FileContents;
@@ -53,6 +54,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -92,11 +94,14 @@ final class MediaVerticle extends VerticleBase {
     private final Thumbnails thumbnails;
     private final ThumbnailBacklog backlog;
     private final Copies copies;
+    private final InputKeeper keeper;
     private final DocumentService documents;
+    private final AccountLanes keepingLanes;
     private final AccountLanes maintenanceLanes;
     private final AccountLanes renderingLanes;
     private final Job maintenance;
     private final Job rendering;
+    private final Job keeping;
     private final HealthReporter health;
     private final ExecutorService readers = threads(READERS, "media-read");
     private final ExecutorService downloads = threads(DOWNLOADS, "media-download");
@@ -124,7 +129,12 @@ final class MediaVerticle extends VerticleBase {
         conversions = new Conversions(workspace, new VideoConverter(config.tools()), converter);
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
-        copies = new Copies(workspace, config.confirmAbove());
+        copies = new Copies(workspace);
+        keeper = new InputKeeper(
+                workspace, copies, new InputKeeper.Limits(config.keepOriginals(), config.quota()), this::maintain);
+        keepingLanes = new AccountLanes(
+                "media-keep", MAINTENANCE_LANES, workspace::accounts, workspace.unlessFenced(keeper), System::nanoTime);
+        keeping = new Job("media-keep", database, keepingLanes, this::checkHealth);
         documents = new DocumentService(workspace, DocumentTools.installed(), copies, database, this::checkHealth);
         renderingLanes = new AccountLanes(
                 "media-thumbnails",
@@ -174,20 +184,15 @@ final class MediaVerticle extends VerticleBase {
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.OPEN_WHOLE, item -> run(readers, () -> files.open(item, true)));
         bus.answer(MediaApi.LIST_FILES, asked -> run(readers, () -> files.list(asked)));
-        bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
+        bus.answer(MediaApi.STATUS, asked -> run(readers, () -> status(asked.owner(), asked.importId())));
         bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));
         bus.answer(MediaApi.WAKE, account -> Future.succeededFuture(wake(account.owner())));
-        bus.answer(
-                MediaApi.CONFIRM_COPY,
-                account -> run(readers, () -> {
-                    copies.confirm(account.owner());
-                    return wake(account.owner());
-                }));
         bus.answer(
                 MediaApi.RESCAN,
                 account -> run(readers, () -> {
                     workspace.catalogue().write("retry", account.owner().shard(), true);
                     documents.retry(account.owner(), true);
+                    keeper.retry(account.owner());
                     return wake(account.owner());
                 }));
         bus.answer(MediaApi.PURGE, account -> purge(account.owner()));
@@ -207,6 +212,7 @@ final class MediaVerticle extends VerticleBase {
             checkHealth();
         });
         maintenance.request();
+        keeping.request();
         return health.start(vertx);
     }
 
@@ -257,8 +263,10 @@ final class MediaVerticle extends VerticleBase {
                 .or(() -> lacksSpace
                         ? Optional.of("The disk has no room to copy them out of their archive.")
                         : Optional.empty());
+        problem = problem.map(why -> "Media files cannot be prepared. " + why)
+                .or(() -> keeping.ownProblem().map(why -> "Imported files cannot be copied into the lake. " + why));
         if (problem.isPresent()) {
-            health.update(Status.DEGRADED, "Media files cannot be prepared. " + problem.get());
+            health.update(Status.DEGRADED, problem.get());
             return;
         }
         Tools tools = workspace.renderer().tools();
@@ -275,6 +283,7 @@ final class MediaVerticle extends VerticleBase {
     private void followFiles(Owner owner) {
         located(owner);
         backlog.recount(owner);
+        keep(owner);
     }
 
     private void located(Owner owner) {
@@ -284,9 +293,19 @@ final class MediaVerticle extends VerticleBase {
     }
 
     private Done wake(Owner owner) {
+        maintain(owner);
+        keep(owner);
+        return Done.DONE;
+    }
+
+    private void maintain(Owner owner) {
         maintenanceLanes.add(owner);
         maintenance.request();
-        return Done.DONE;
+    }
+
+    private void keep(Owner owner) {
+        keepingLanes.add(owner);
+        keeping.request();
     }
 
     private void changed(Change change) {
@@ -368,8 +387,9 @@ final class MediaVerticle extends VerticleBase {
         });
     }
 
-    private MediaStatus status(Owner owner) throws IOException {
-        boolean locating = files.isLocating(owner);
+    private MediaStatus status(Owner owner, Optional<UUID> importId) throws IOException {
+        long uncopied = keeper.count(owner, importId); // first, because a copy can cause another scan
+        boolean locating = files.isLocating(owner, importId);
         MediaStatus.Copy copy = copies.status(owner);
         int unsaved = copies.unsavedUploads(owner);
         Tools tools = workspace.renderer().tools();
@@ -377,14 +397,17 @@ final class MediaVerticle extends VerticleBase {
                 locating,
                 maintenance.isBusy() || rendering.isBusy() ? backlog.count(owner) : 0,
                 copy,
+                uncopied,
                 unsaved,
                 tools.vips().isPresent(),
                 tools.ffmpeg().isPresent(),
-                problem());
+                importId.isPresent()
+                        ? keeping.problem().filter(_ -> uncopied > 0).or(maintenance::problem)
+                        : problem());
     }
 
     private Optional<String> problem() {
-        return maintenance.problem().or(rendering::problem).or(documents::findProblem);
+        return maintenance.problem().or(keeping::problem).or(rendering::problem).or(documents::findProblem);
     }
 
     private Future<PurgeApi.Remains> purge(Owner owner) {
@@ -408,6 +431,7 @@ final class MediaVerticle extends VerticleBase {
         return vertx.executeBlocking(
                         () -> {
                             maintenance.stop();
+                            keeping.stop();
                             rendering.stop();
                             documents.stop();
                             workspace.cache().close();

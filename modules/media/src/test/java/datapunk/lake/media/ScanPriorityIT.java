@@ -59,7 +59,7 @@ class ScanPriorityIT {
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, new StoreConfig(url, 2, true, StoreConfig.LocalFiles.NONE)),
                 new IngestModule(vertx, bus, folder, () -> Long.MAX_VALUE),
-                new MediaModule(vertx, bus, new MediaConfig(url, FileStores.temporary(folder), "")));
+                new MediaModule(vertx, bus, new MediaConfig(url, FileStores.temporary(folder), "", true, 0)));
         bus.answer(ImmichApi.FIND, _ -> Future.succeededFuture(new ImmichApi.Found(Optional.empty())));
         try {
             modules.forEach(module -> module.start().await());
@@ -73,9 +73,10 @@ class ScanPriorityIT {
             var input = new IngestApi.InputPath(Files.writeString(folder.resolve("a.eml"), EMAIL), "a.eml", false);
             bus.ask(IngestApi.START, new IngestApi.StartImport(owner, List.of(input), false, false))
                     .await();
-            BooleanSupplier isLocating = () -> bus.ask(MediaApi.STATUS, new MediaApi.Account(owner))
-                    .await()
-                    .locating();
+            BooleanSupplier isLocating =
+                    () -> bus.ask(MediaApi.STATUS, new MediaApi.ReadStatus(owner, Optional.empty()))
+                            .await()
+                            .locating();
             Await.until("the pause", ScanPriorityIT::isAnyThreadPaused);
             assertTrue(isLocating.getAsBoolean());
 

@@ -2454,7 +2454,13 @@ paths:
           in: query
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
           schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml, parquet, vcf, ics]}
-        - {name: originals, in: query, description: 'Add uploaded files, photos, videos, emails and documents to the ZIP file.', schema: {type: boolean, default: false}}
+        - name: originals
+          in: query
+          description: |
+            Whether the ZIP file has the imported files, photos, videos, emails and documents. The default is true for the
+            whole account, and false for a period, a trip or a selection. If the files of an import are still being located
+            after 20 seconds, it fails with `media-pending` (503).
+          schema: {type: boolean}
         - {name: link, in: query, description: 'Authorises the request in place of the header; see `/api/export/link`.', schema: {type: string}}
       responses:
         '200':
@@ -4126,6 +4132,8 @@ paths:
       x-access: member
       summary: Get the progress of locating, copying and thumbnails.
       description: This work runs in the background after each import.
+      parameters:
+        - {name: import, in: query, description: 'Limits `locating`, `uncopiedFiles` and `problem` to this import.', schema: {type: string, format: uuid}}
       responses:
         '200':
           description: The status.
@@ -4138,8 +4146,8 @@ paths:
       tags: [lake]
       operationId: confirmMediaCopy
       x-access: member
-      summary: Confirm the copies that are waiting.
-      description: More than 1 GB is copied out of archives only after this request.
+      summary: Retry the copies that had no room.
+      description: The lake also retries them by itself.
       responses:
         '200':
           description: The status.
@@ -7231,17 +7239,18 @@ components:
         expires: {type: string, format: date-time}
     MediaStatus:
       type: object
-      required: [locating, thumbnailsPending, unsavedUploads, copy, tools]
+      required: [locating, thumbnailsPending, uncopiedFiles, unsavedUploads, copy, tools]
       properties:
         locating: {type: boolean}
         thumbnailsPending: {type: integer}
+        uncopiedFiles: {type: integer, description: Files imported by path or URL that the lake is about to copy.}
         unsavedUploads: {type: integer, description: Uploads that will be deleted once their media are saved.}
         problem: {type: string, description: Why the work has stopped for now.}
         copy:
           type: object
           required: [state, files, bytes, freeBytes]
           properties:
-            state: {type: string, enum: [none, waiting, running, no-space]}
+            state: {type: string, enum: [none, running, no-space]}
             files: {type: integer}
             bytes: {type: integer}
             freeBytes: {type: integer}
@@ -9371,7 +9380,8 @@ components:
         keep:
           type: boolean
           description: |
-            Whether to keep the uploaded files so that a later version can re-read them. Default: the
+            Whether the lake keeps the uploaded files, or copies of the archives and single files among `paths` or in a
+            watched folder. If false, uploads are deleted after the import, and paths are read in place. Default: the
             `lake.originals.keep` setting.
         paths:
           type: array
@@ -9532,9 +9542,10 @@ components:
           type: array
           items:
             type: object
-            required: [path, without, files]
+            required: [path, without, keep, files]
             properties:
               path: {type: string}
+              keep: {type: boolean, description: Whether the lake keeps copies of its files.}
               without: {type: array, items: {$ref: '#/components/schemas/SelectedKind'}}
               files:
                 type: array
@@ -9790,11 +9801,28 @@ components:
           items: {$ref: '#/components/schemas/SelectedKind'}
         originals:
           type: object
-          description: The uploaded files kept for re-reading.
+          description: The uploaded and copied files that the lake keeps.
           required: [files, bytes]
           properties:
             files: {type: integer}
             bytes: {type: integer}
+        inputs:
+          type: array
+          description: |
+            The files and folders that were imported by path or URL, if any. Files are copied after the import has ended.
+            One of which nothing could be read then leaves the list.
+          items:
+            type: object
+            required: [path, state]
+            properties:
+              path: {type: string}
+              state:
+                type: string
+                description: |
+                  Only with `kept` does the lake have a durable, verified copy, so that the file can be deleted. `no-space`
+                  is retried when the disk or quota has room, and `missing` at each start. `changed`: the file no longer
+                  had the bytes that were imported.
+                enum: [kept, copying, declined, no-space, missing, changed, folder]
         read: {type: integer}
         stored: {type: integer}
         duplicate: {type: integer}

@@ -174,7 +174,10 @@ public final class WebRig implements AutoCloseable {
         bus.answer(IngestApi.CANCEL, q -> orFault(Done.DONE));
         bus.answer(FolderApi.WATCH, q -> {
             watched.add(new WatchedFolder(
-                    q.path(), q.without(), List.of(new FolderApi.NewFile("a.zip", FolderApi.State.IN_CLOUD, 1_000))));
+                    q.path(),
+                    q.without(),
+                    q.keep().orElse(true),
+                    List.of(new FolderApi.NewFile("a.zip", FolderApi.State.IN_CLOUD, 1_000))));
             return orFault(Done.DONE);
         });
         bus.answer(FolderApi.LEAVE, q -> {
@@ -269,6 +272,7 @@ public final class WebRig implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 Set.of(),
+                Map.of(),
                 Map.of(),
                 List.of(),
                 List.of(line),

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class DataFolderMoveIT {
                             Files.write(first.resolve("2.jpg"), createPhoto(2)),
                             Files.write(folder.resolve("data3.jpg"), createPhoto(3)))
                     .getString("id");
-            lake.client.watch(inbox.toString(), List.of());
+            lake.client.watch(inbox.toString(), List.of(), Optional.empty());
         }
         database.execute("delete from data_folder"); // as in a lake of release 0fbe4160
         Path second = Files.move(first, folder.resolve("second"));

@@ -167,9 +167,9 @@ class MediaIT {
     @Test
     void emailsAreFoundInEveryKindOfContainer() throws Exception {
         String filler = ("x".repeat(70) + "\n").repeat(70_000);
-        Path plain = write("plain.mbox", mailbox(mail("m1", "one"), mail("m2", "two")));
+        Path plain = write("folder/plain.mbox", mailbox(mail("m1", "one"), mail("m2", "two")));
         load(
-                plain,
+                plain.getParent(),
                 write("one.eml", mail("m3", "three").getBytes(StandardCharsets.UTF_8)),
                 write(
                         "small.zip",

@@ -170,11 +170,11 @@ class PhotosPageIT extends BrowserTestCase {
 
     @Test
     @Tag("slow")
-    void theGalleryExplainsAWaitingCopyAnEmptyFilterAndAnUnknownPhoto() {
+    void theGalleryExplainsACopyWithoutRoomAnEmptyFilterAndAnUnknownPhoto() {
         try (BrowserSession session = open(Screen.PHONE, "#/life")) {
-            var isConfirmed = new AtomicBoolean();
+            var isRetried = new AtomicBoolean();
             session.page.route("**/api/media/copy", route -> {
-                isConfirmed.set(true);
+                isRetried.set(true);
                 route.fulfill(new Route.FulfillOptions().setStatus(204));
             });
             session.page.route(
@@ -182,12 +182,12 @@ class PhotosPageIT extends BrowserTestCase {
                     route -> route.fulfill(new Route.FulfillOptions()
                             .setBody("""
                     {"copy": {"files": 1200, "bytes": 5000000000, "freeBytes": 90000000000, "state": "%s"}}
-                    """.formatted(isConfirmed.get() ? "running" : "waiting"))));
+                    """.formatted(isRetried.get() ? "running" : "no-space"))));
             session.go("#/photos?from=2000-01-01&to=2001-01-01");
             assertThat(session.byTestId("no-photos")).hasText("No photos match these filters.");
             assertThat(session.byTestId("copy-notice")).containsText("1,200 files");
             session.assertAccessible();
-            session.button("Copy 5").click();
+            session.button("Try again").click();
             assertThat(session.byTestId("media-progress")).containsText("Copying from archives");
 
             session.go("#/photos?photo=" + "A".repeat(32));

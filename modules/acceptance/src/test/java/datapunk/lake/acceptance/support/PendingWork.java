@@ -37,7 +37,8 @@ public record PendingWork(TestDatabase database, int account, Function<String, J
         }
         JsonObject media = get.apply("/api/media/status");
         if (media.getBoolean("locating")
-                || media.getLong("thumbnailsPending") + media.getLong("unsavedUploads") > 0
+                || media.getLong("thumbnailsPending") + media.getLong("unsavedUploads") + media.getLong("uncopiedFiles")
+                        > 0
                 || !media.getJsonObject("copy").getString("state").equals("none")) {
             return "media " + media;
         }

@@ -74,14 +74,17 @@ public final class LakeClient implements AutoCloseable {
                         .map(path -> path.toAbsolutePath().normalize().toString())
                         .toList(),
                 without,
-                options);
+                options,
+                Optional.empty());
     }
 
-    /** The same. @param locations absolute paths or bucket URLs */
-    public String startImportOf(List<String> locations, List<String> without, Map<String, String> options) {
+    /** The same. @param locations absolute paths or bucket URLs @param keep whether the lake copies single files */
+    public String startImportOf(
+            List<String> locations, List<String> without, Map<String, String> options, Optional<Boolean> keep) {
         JsonObject body =
                 new JsonObject().put("paths", new JsonArray(locations)).put("without", new JsonArray(without));
         options.forEach(body::put);
+        keep.ifPresent(value -> body.put("keep", value));
         return send("POST", "/api/imports", body).getString("id");
     }
 
@@ -188,10 +191,10 @@ public final class LakeClient implements AutoCloseable {
     }
 
     /** Lets the lake watch a folder. @param without kinds of data that its imports leave out @return all folders */
-    public JsonObject watch(String location, List<String> without) {
-        var paths = new JsonArray().add(location);
-        return send(
-                "POST", "/api/folders", new JsonObject().put("paths", paths).put("without", new JsonArray(without)));
+    public JsonObject watch(String location, List<String> without, Optional<Boolean> keep) {
+        var body = JsonObject.of("paths", JsonArray.of(location), "without", new JsonArray(without));
+        keep.ifPresent(value -> body.put("keep", value));
+        return send("POST", "/api/folders", body);
     }
 
     /** Lets the lake leave a folder alone. @return all others */

@@ -9,7 +9,12 @@ public record MediaClient(LakeClient lake) {
         return lake.send("GET", "/api/media/status", null);
     }
 
-    /** Confirms the copies that are waiting. */
+    /** The same for the files of one import. */
+    public JsonObject status(String importId) {
+        return lake.send("GET", "/api/media/status?import=" + importId, null);
+    }
+
+    /** Retries the copies that had no room. */
     public JsonObject copy() {
         return lake.send("POST", "/api/media/copy", null);
     }

@@ -40,6 +40,9 @@ public final class LedgerPrinter {
         FindingLines.FIELDS.stream()
                 .filter(ledger::containsKey)
                 .forEach(field -> json.put(field, ledger.getValue(field)));
+        if (ledger.containsKey("inputs")) {
+            json.put("inputs", ledger.getValue("inputs"));
+        }
         return json.put("files", files);
     }
 

@@ -44,6 +44,7 @@ public final class LedgerSummary {
         summary.addRejects();
         summary.addSkipped();
         summary.addNotes();
+        InputLines.describe(ledger).forEach(summary::add);
         summary.addStatus();
         return summary.lines;
     }

@@ -203,7 +203,7 @@ public final class RunningLake implements AutoCloseable {
         return List.of(
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
-                new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
+                new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets(), config.keepOriginals()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new ImmichModule(vertx, bus, backends.databaseUrl(), stores.temporary()),
                 new ConnectionsModule(
@@ -214,7 +214,11 @@ public final class RunningLake implements AutoCloseable {
                         vertx,
                         bus,
                         new MediaConfig(
-                                backends.databaseUrl(), stores, store.files().dataFolderId())),
+                                backends.databaseUrl(),
+                                stores,
+                                store.files().dataFolderId(),
+                                config.keepOriginals(),
+                                config.uploadQuota())),
                 new MailModule(vertx, bus, backends.databaseUrl(), config.maskSecrets()),
                 new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);

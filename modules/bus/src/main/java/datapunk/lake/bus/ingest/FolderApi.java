@@ -7,6 +7,7 @@ import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Calls of the module ingest about folders whose new files are imported by themselves. */
 public final class FolderApi {
@@ -23,8 +24,14 @@ public final class FolderApi {
 
     private FolderApi() {}
 
-    /** Asks to watch a folder of this machine. @param without what imports from it leave out */
-    public record WatchFolder(Owner owner, String path, List<String> without) implements BusMessage {
+    /**
+     * Asks to watch a folder of this machine.
+     *
+     * @param without what imports from it leave out
+     * @param keep whether the lake copies its files; if empty, the setting decides
+     */
+    public record WatchFolder(Owner owner, String path, List<String> without, Optional<Boolean> keep)
+            implements BusMessage {
         public WatchFolder {
             without = List.copyOf(without);
         }
@@ -48,9 +55,10 @@ public final class FolderApi {
      *
      * @param path absolute
      * @param without what imports from it leave out
+     * @param keep whether the lake copies its files
      * @param files what happened to its new files, the latest first; empty in processes that do not watch it themselves
      */
-    public record WatchedFolder(String path, List<String> without, List<NewFile> files) {
+    public record WatchedFolder(String path, List<String> without, boolean keep, List<NewFile> files) {
         public WatchedFolder {
             without = List.copyOf(without);
             files = List.copyOf(files);

@@ -48,15 +48,12 @@ public final class MediaApi {
     public static final Call<ListFiles, LocatedFiles> LIST_FILES = new Call<>("media.files.list", SHORT);
 
     /** Returns the progress of the background work. */
-    public static final Call<Account, MediaStatus> STATUS = new Call<>("media.status.read", SHORT);
-
-    /** Allows the copies that are waiting for confirmation. */
-    public static final Call<Account, Done> CONFIRM_COPY = new Call<>("media.copy.confirm", SHORT);
+    public static final Call<ReadStatus, MediaStatus> STATUS = new Call<>("media.status.read", SHORT);
 
     /** Scans all imports again, and retries the copies and thumbnails that failed. */
     public static final Call<Account, Done> RESCAN = new Call<>("media.scan.restart", SHORT);
 
-    /** Starts the background work now, after a deletion. */
+    /** Starts the background work now, after a deletion or once there is room. */
     public static final Call<Account, Done> WAKE = new Call<>("media.work.wake", SHORT);
 
     /** Returns the 256-bit key that seals an account's media links. It is the same in all processes. */
@@ -70,6 +67,9 @@ public final class MediaApi {
             new Call<>("media.account.purge", Duration.ofMinutes(10));
 
     private MediaApi() {}
+
+    /** Asks for the background work. With an import, the files that are still to be located or copied are only its own. */
+    public record ReadStatus(Owner owner, Optional<UUID> importId) implements BusMessage {}
 
     /** An account. */
     public record Account(Owner owner) implements BusMessage {}

@@ -8,6 +8,7 @@ import java.util.Optional;
  * The background work of {@code media} for one account.
  *
  * @param locating whether imported files are still being scanned
+ * @param uncopiedFiles files that were imported by path or URL, and that the lake is about to copy
  * @param unsavedUploads uploads that will be deleted once their media are saved
  * @param problem why the work has stopped for now
  */
@@ -15,6 +16,7 @@ public record MediaStatus(
         boolean locating,
         long thumbnailsPending,
         Copy copy,
+        long uncopiedFiles,
         long unsavedUploads,
         @JsonField("tools.vips") boolean hasVips,
         @JsonField("tools.ffmpeg") boolean hasFfmpeg,
@@ -28,8 +30,6 @@ public record MediaStatus(
     public enum CopyState {
         /** There is nothing to copy. */
         NONE,
-        /** It needs the user's confirmation. */
-        WAITING,
         /** It is in progress, or waits for an archive that is not available. */
         RUNNING,
         /** The disk is too full. */

@@ -7,6 +7,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.SelectableKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -44,8 +45,8 @@ public final class FolderStoreApi {
         }
     }
 
-    /** A folder. @param path absolute @param without kinds that imports from it leave out */
-    public record StoredFolder(Owner owner, String path, Set<SelectableKind> without) {
+    /** A folder. @param path absolute @param without kinds that imports from it leave out @param keep whether its files are copied, if the user has said so */
+    public record StoredFolder(Owner owner, String path, Set<SelectableKind> without, Optional<Boolean> keep) {
         public StoredFolder {
             without = Set.copyOf(without);
         }

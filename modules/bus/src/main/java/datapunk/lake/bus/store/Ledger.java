@@ -21,6 +21,7 @@ import java.util.UUID;
  * @param replaces the earlier import whose files it read again
  * @param without what it leaves out, or what was removed from it since
  * @param originals size of each uploaded original that the lake keeps for it, by key
+ * @param inputs the state of each file and folder that was imported by path or URL, by its path
  * @param announced names of the parts of Google Takeout that it was given, while it has not ended
  * @param files one line per content
  * @param connection the connection that fetched its files
@@ -35,6 +36,7 @@ public record Ledger(
         Optional<UUID> replaces,
         Set<SelectableKind> without,
         Map<String, Long> originals,
+        Map<String, InputState> inputs,
         List<String> announced,
         List<FileLine> files,
         Optional<UUID> connection)
@@ -43,6 +45,7 @@ public record Ledger(
     public Ledger {
         without = Set.copyOf(without);
         originals = Map.copyOf(originals);
+        inputs = Map.copyOf(inputs);
         announced = List.copyOf(announced);
         files = List.copyOf(files);
     }

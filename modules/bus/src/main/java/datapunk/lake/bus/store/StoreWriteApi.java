@@ -93,9 +93,15 @@ public final class StoreWriteApi {
      * @param path on this machine, or the URL of an object in a bucket
      * @param name as the person knows it
      * @param kept whether it is an uploaded original, {@code …/ACCOUNT/SHA-256}, which the lake keeps and deletes
-     * @param bytes size of an original or an object, else -1 @param modified of an object, UTC milliseconds, else 0
+     * @param bytes size of an original or an object, else -1 @param modified of an object or a copied file, UTC milliseconds, else 0
+     * @param from the path or URL from which the lake has copied an original, else empty
      */
-    public record InputPath(String path, String name, boolean kept, long bytes, long modified) {
+    public record InputPath(String path, String name, boolean kept, long bytes, long modified, String from) {
+        /** A file that the lake has not copied. */
+        public InputPath(String path, String name, boolean kept, long bytes, long modified) {
+            this(path, name, kept, bytes, modified, "");
+        }
+
         /** A file of unknown size. */
         public InputPath(String path, String name, boolean kept) {
             this(path, name, kept, -1, 0);

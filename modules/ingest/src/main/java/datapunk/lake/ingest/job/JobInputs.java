@@ -18,29 +18,29 @@ import java.util.function.LongConsumer;
 final class JobInputs {
     private final ImportContext context;
     private final List<InputPath> inputs;
-    private final Set<String> urls;
+    private final Set<String> detached;
     private final Retrier retrier;
     private final Cancellation cancellation;
 
     JobInputs(ImportContext context, List<InputPath> inputs, Retrier retrier, Cancellation cancellation) {
         this.context = context;
         this.inputs = inputs;
-        this.urls = InputSource.urls(inputs);
+        this.detached = InputSource.listDetached(inputs);
         this.retrier = retrier;
         this.cancellation = cancellation;
     }
 
     InputFile file(InputPath input) {
         return new InputFile(
-                input, InputSource.among(urls, input, context.walkFunction(), name -> openBeside(input, name)));
+                input, InputSource.among(detached, input, context.walkFunction(), name -> openBeside(input, name)));
     }
 
     /** Opens the input with this name in the same folder, if there is exactly one. */
     private Optional<InputStream> openBeside(InputPath input, String name) throws IOException {
-        String origin = getOrigin(input);
+        String origin = InputSource.getOrigin(input);
         String wanted = origin.substring(0, origin.lastIndexOf('/') + 1) + name;
         List<InputPath> found = inputs.stream()
-                .filter(other -> getOrigin(other).equals(wanted))
+                .filter(other -> InputSource.getOrigin(other).equals(wanted))
                 .distinct()
                 .toList();
         if (found.size() != 1) {
@@ -50,11 +50,6 @@ final class JobInputs {
         try (LocalCopy copy = fetch(found.getFirst(), new ProgressEstimator(0))) {
             return FileWalker.openRegular(copy.path());
         }
-    }
-
-    /** Uploads are stored under their hashes, so only their names tell which belong together. */
-    private static String getOrigin(InputPath input) {
-        return input.kept() ? input.name() : input.path();
     }
 
     /**

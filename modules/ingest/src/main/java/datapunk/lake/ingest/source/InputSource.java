@@ -78,29 +78,40 @@ public record InputSource(FileStores stores) {
                 BucketUrl.isUrl(input.path()) ? originals.folder().resolve(key) : Path.of(input.path()));
     }
 
-    /** The URLs among the inputs of an import. */
-    public static Set<String> urls(List<InputPath> inputs) {
+    /** Where the user has an input. Uploads are stored under their hashes, so only their names tell which belong together. */
+    public static String getOrigin(InputPath input) {
+        return !input.kept() ? input.path() : input.from().isEmpty() ? input.name() : input.from();
+    }
+
+    /** The origins of those inputs that are not read beside each other: objects in buckets, and files that the lake has copied. */
+    public static Set<String> listDetached(List<InputPath> inputs) {
         return inputs.stream()
-                .filter(input -> !input.kept() && BucketUrl.isUrl(input.path()))
-                .map(InputPath::path)
+                .filter(input -> input.kept() ? !input.from().isEmpty() : BucketUrl.isUrl(input.path()))
+                .map(InputSource::getOrigin)
                 .collect(Collectors.toSet());
     }
 
     /**
      * Reads an input as if the other inputs of its import were beside it.
      *
-     * @param urls see {@link #urls}
+     * @param detached see {@link #listDetached}
      * @param others opens the inputs beside this one
      */
     public static WalkFunction among(
-            Set<String> urls, InputPath input, WalkFunction walk, Workspace.FileOpener others) {
-        if (!urls.contains(input.path())) {
-            return (file, name, visitor) ->
-                    walk.walk(file, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)), others);
-        }
-        String folder = input.path().substring(0, input.path().lastIndexOf('/') + 1);
-        return (Path file, String name, ContentVisitor visitor) ->
-                walk.walk(file, name, visitor, sibling -> urls.contains(folder + sibling), others);
+            Set<String> detached, InputPath input, WalkFunction walk, Workspace.FileOpener others) {
+        String origin = getOrigin(input);
+        String folder = origin.substring(0, origin.lastIndexOf('/') + 1);
+        boolean isOnDisk = !BucketUrl.isUrl(origin);
+        return (Path file, String name, ContentVisitor visitor) -> {
+            Path original = isOnDisk && !input.from().isEmpty() ? Path.of(origin) : file;
+            walk.walk(
+                    file,
+                    name,
+                    visitor,
+                    sibling -> detached.contains(folder + sibling)
+                            || (isOnDisk && Files.exists(original.resolveSibling(sibling))),
+                    others);
+        };
     }
 
     /** The fault for a bucket that a request names and that cannot be listed. */

@@ -43,6 +43,7 @@ public final class FolderVerticle extends VerticleBase {
     private final SingleWatcher single;
     private final Duration pollInterval;
     private final FolderWatcher.Timing timing;
+    private final boolean keepOriginals;
     private final Map<String, FolderWatcher> watchers = new HashMap<>();
 
     /**
@@ -50,19 +51,27 @@ public final class FolderVerticle extends VerticleBase {
      *
      * @param stores its temporary folder is shared by all processes on the data folder
      * @param pollInterval time between two looks at the list of folders
+     * @param keepOriginals whether the lake copies the files of a folder that does not say otherwise
      */
-    public FolderVerticle(Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval) {
-        this(bus, readers, stores, pollInterval, FolderWatcher.Timing.DEFAULT);
+    public FolderVerticle(
+            Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval, boolean keepOriginals) {
+        this(bus, readers, stores, pollInterval, FolderWatcher.Timing.DEFAULT, keepOriginals);
     }
 
     FolderVerticle(
-            Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval, FolderWatcher.Timing timing) {
+            Bus bus,
+            FormatReaders readers,
+            FileStores stores,
+            Duration pollInterval,
+            FolderWatcher.Timing timing,
+            boolean keepOriginals) {
         this.bus = bus;
         this.readers = readers;
         this.buckets = stores.buckets();
         this.single = new SingleWatcher(stores.temporary().resolve("watch.lock"));
         this.pollInterval = pollInterval;
         this.timing = timing;
+        this.keepOriginals = keepOriginals;
     }
 
     @Override
@@ -99,7 +108,8 @@ public final class FolderVerticle extends VerticleBase {
                                 path + " is not a folder. To import a file, use: " + CommandName.with("import FILE"))
                         .exception();
             }
-            var folder = new StoredFolder(watch.owner(), path.toString(), KindSelection.parse(watch.without()));
+            var folder = new StoredFolder(
+                    watch.owner(), path.toString(), KindSelection.parse(watch.without()), watch.keep());
             return new AddFolder(folder, FolderListing.of(path).files());
         } catch (IOException e) {
             throw Fault.user("file-missing", "The folder " + watch.path() + " does not exist or is not readable.")
@@ -116,7 +126,8 @@ public final class FolderVerticle extends VerticleBase {
                                 url + " is not a prefix. To import an object, use: " + CommandName.with("import URL"))
                         .exception();
             }
-            var folder = new StoredFolder(watch.owner(), url.toString(), KindSelection.parse(watch.without()));
+            var folder =
+                    new StoredFolder(watch.owner(), url.toString(), KindSelection.parse(watch.without()), watch.keep());
             return new AddFolder(
                     folder, WatchedLocation.of(folder.path(), buckets).list().files());
         } catch (IOException e) {
@@ -144,7 +155,10 @@ public final class FolderVerticle extends VerticleBase {
     private WatchedFolder told(StoredFolder folder) {
         FolderWatcher watcher = watchers.get(key(folder));
         return new WatchedFolder(
-                folder.path(), KindSelection.listNames(folder.without()), watcher == null ? List.of() : watcher.news());
+                folder.path(),
+                KindSelection.listNames(folder.without()),
+                folder.keep().orElse(keepOriginals),
+                watcher == null ? List.of() : watcher.news());
     }
 
     /** Watches exactly the folders of the list, if no other process does. */
@@ -168,7 +182,16 @@ public final class FolderVerticle extends VerticleBase {
                 if (before != null) {
                     before.close();
                 }
-                watchers.put(key(folder), new FolderWatcher(bus, readers, folder, timing, buckets).start());
+                watchers.put(
+                        key(folder),
+                        new FolderWatcher(
+                                        bus,
+                                        readers,
+                                        folder,
+                                        timing,
+                                        buckets,
+                                        folder.keep().orElse(keepOriginals))
+                                .start());
             }
         }
         gone.forEach(key -> Objects.requireNonNull(watchers.remove(key)).close());

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -103,7 +104,8 @@ class FolderVerticleTest {
                 FormatReaders.standard(),
                 FileStores.temporary(temporary.resolve("lake")),
                 Duration.ofMillis(100),
-                timing)));
+                timing,
+                true)));
     }
 
     private static <T> T await(Future<T> future) throws Exception {
@@ -111,7 +113,9 @@ class FolderVerticleTest {
     }
 
     private void watch(String... without) throws Exception {
-        await(bus.ask(FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder.toString(), List.of(without))));
+        await(bus.ask(
+                FolderApi.WATCH,
+                new FolderApi.WatchFolder(OWNER, folder.toString(), List.of(without), Optional.empty())));
     }
 
     private List<String> nextImport() throws InterruptedException {
@@ -225,6 +229,6 @@ class FolderVerticleTest {
                 () -> await(bus.ask(
                         FolderApi.WATCH,
                         new FolderApi.WatchFolder(
-                                OWNER, folder.resolve("missing").toString(), List.of()))));
+                                OWNER, folder.resolve("missing").toString(), List.of(), Optional.empty()))));
     }
 }

@@ -12,7 +12,7 @@ import java.util.UUID;
  *
  * @param id stays the same when a restore or a move changes its place or path
  * @param place as in {@code import.place}
- * @param path its path or URL when it was scanned
+ * @param path its path or URL when it was scanned; the user's one if the lake has copied or restored it
  * @param key its key in the store of originals; empty unless the lake keeps the file
  * @param modified UTC milliseconds; 0 for a file that never changes
  */
@@ -22,7 +22,7 @@ public record Source(
     public enum Origin {
         /** Copied out of an archive, or out of an upload that was deleted. */
         COPY,
-        /** Uploaded. */
+        /** Uploaded, or copied after an import by path or URL. */
         UPLOAD,
         /** Imported by path or URL. It has a key if a restore has put it into the store. */
         PATH,
@@ -43,7 +43,7 @@ public record Source(
 
     /** What to call it in a message. */
     public String where() {
-        return origin == Origin.PATH ? path : name;
+        return origin == Origin.PATH || !path.endsWith(key) ? path : name;
     }
 
     /** Reads the columns of {@code media_source}. */

@@ -26,6 +26,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.zip.ZipException;
 
 /** Finds the readable file of an item. All methods block. Thread-safe. */
@@ -66,7 +67,15 @@ public final class MediaFiles {
 
     /** Whether an import of this account has not been scanned yet. */
     public boolean isLocating(Owner owner) {
-        return !workspace.catalogue().read("locating", _ -> true, owner.shard()).isEmpty();
+        return isLocating(owner, Optional.empty());
+    }
+
+    /** The same for one import, if it is given. */
+    public boolean isLocating(Owner owner, Optional<UUID> importId) {
+        return !workspace
+                .catalogue()
+                .read("locating", _ -> true, owner.shard(), importId.orElse(null))
+                .isEmpty();
     }
 
     /** See {@link MediaApi#LIST_FILES}. */

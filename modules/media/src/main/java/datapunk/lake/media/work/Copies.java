@@ -16,9 +16,6 @@ import java.util.stream.Collectors;
 
 /** Decides which media are copied: those that cannot be read in place, and those of uploads that will be deleted. */
 public final class Copies {
-    /** More than this is copied only after the user has seen the size and confirmed it. */
-    public static final long CONFIRM_ABOVE = 1_000_000_000L;
-
     private static final Logger LOG = Logger.getLogger(Copies.class.getName());
     private static final long RESERVE = 512L << 20;
     private static final int MAX_NAMES = 5;
@@ -29,22 +26,20 @@ public final class Copies {
     private static final String NOT_ERASED =
             "Saved unchanged, because their location cannot be removed without loss. The lake never serves it: ";
 
-    private record Packed(Source source, boolean confirmed, long files, long bytes) {}
+    private record Packed(Source source, long files, long bytes) {}
 
     private record Unsaved(Source source, boolean previews, boolean reachable) {}
 
     private final Workspace workspace;
     private final Catalogue catalogue;
     private final Cleanup cleanup;
-    private final long confirmAbove;
     private final AtomicBoolean lackedSpace = new AtomicBoolean();
 
-    /** Copies up to {@code confirmAbove} bytes at a time without confirmation. */
-    public Copies(Workspace workspace, long confirmAbove) {
+    /** Copies within this workspace. */
+    public Copies(Workspace workspace) {
         this.workspace = workspace;
         this.catalogue = workspace.catalogue();
         this.cleanup = new Cleanup(workspace);
-        this.confirmAbove = confirmAbove;
     }
 
     /** What remains to be copied out of the archives that are still there. Blocks. */
@@ -52,21 +47,10 @@ public final class Copies {
         List<Packed> packed = available(owner);
         long bytes = packed.stream().mapToLong(Packed::bytes).sum();
         long free = freeBytes();
-        CopyState state = packed.isEmpty()
-                ? CopyState.NONE
-                : !fits(bytes, free)
-                        ? CopyState.NO_SPACE
-                        : needsConfirmation(packed) ? CopyState.WAITING : CopyState.RUNNING;
+        CopyState state =
+                packed.isEmpty() ? CopyState.NONE : fits(bytes, free) ? CopyState.RUNNING : CopyState.NO_SPACE;
         return new MediaStatus.Copy(
                 state, packed.stream().mapToLong(Packed::files).sum(), bytes, free);
-    }
-
-    /** Allows all copies that are waiting now. Blocks. */
-    public void confirm(Owner owner) {
-        catalogue.write(
-                "confirm",
-                owner.shard(),
-                packed(owner).stream().map(one -> one.source().id()).toArray(UUID[]::new));
     }
 
     /** How many uploads wait for their media to be saved. Blocks. */
@@ -86,8 +70,7 @@ public final class Copies {
     private List<Packed> packed(Owner owner) {
         return catalogue.read(
                 "packed",
-                row -> new Packed(
-                        Source.of(row), row.getBoolean("confirmed"), row.getLong("files"), row.getLong("length")),
+                row -> new Packed(Source.of(row), row.getLong("files"), row.getLong("length")),
                 owner.shard());
     }
 
@@ -97,14 +80,6 @@ public final class Copies {
                 row -> new Unsaved(Source.of(row), row.getBoolean("previews"), row.getBoolean("reachable")),
                 owner.shard(),
                 workspace.places());
-    }
-
-    private boolean needsConfirmation(List<Packed> packed) {
-        return packed.stream()
-                        .filter(one -> !one.confirmed())
-                        .mapToLong(Packed::bytes)
-                        .sum()
-                > confirmAbove;
     }
 
     private long freeBytes() throws IOException {
@@ -117,15 +92,13 @@ public final class Copies {
         return workspace.sources().stores().originals().shared().isPresent() || bytes <= free - RESERVE;
     }
 
-    /** Copies the packed files that may be copied. Returns whether there were any. */
+    /** Copies the packed files that fit. Returns whether there were any. */
     boolean copyPacked(Owner owner) throws IOException {
-        List<Packed> packed = available(owner);
-        boolean waiting = needsConfirmation(packed);
         boolean any = false;
-        for (Packed one : packed) {
+        for (Packed one : available(owner)) {
             if (!fits(one.bytes(), freeBytes())) {
                 lackedSpace.set(true);
-            } else if (one.confirmed() || !waiting) {
+            } else {
                 LOG.info(() -> "event=media-copy-started files=" + one.files() + " bytes=" + one.bytes());
                 report(new SourceCopy(workspace, owner, one.source(), Mode.PACKED).run());
                 any = true;

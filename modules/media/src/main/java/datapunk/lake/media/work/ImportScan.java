@@ -20,6 +20,7 @@ import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.Scratch;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoredObject;
+import datapunk.lake.pg.job.Job;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the media in the files of one import, and records where they are. */
@@ -83,6 +85,7 @@ final class ImportScan {
 
     /** @throws StoreException if a bucket that has uploads is unavailable, so that the scan must be repeated */
     void run() throws IOException {
+        long copies = adoptCopies();
         for (Line line : catalogue.read("scan_lines", ImportScan::line, owner.shard(), importId)) {
             int archive = line.prefix().indexOf("!/");
             linesByInput
@@ -104,7 +107,15 @@ final class ImportScan {
             }
         }
         flush();
-        catalogue.write("scan_end", owner.shard(), importId, complete);
+        // The user may have deleted a file that the lake has copied meanwhile. The next scan reads the copy.
+        if (adoptCopies() == copies || complete) {
+            catalogue.write("scan_end", owner.shard(), importId, complete);
+        }
+    }
+
+    private long adoptCopies() {
+        return Job.await(() -> catalogue.update("scan_adopt", row -> row.getLong(0), owner.shard(), importId))
+                .getFirst();
     }
 
     private static Line line(Row row) {
@@ -128,13 +139,14 @@ final class ImportScan {
     }
 
     private void scan(List<Input> inputs) throws IOException {
-        Map<String, Source> restored = new HashMap<>();
         String[] paths = inputs.stream().map(Input::path).toArray(String[]::new);
-        catalogue.read("scan_restored", Source::of, owner.shard(), paths).forEach(one -> restored.put(one.path(), one));
+        Map<String, List<Source>> stored = catalogue.read("scan_stored", Source::of, owner.shard(), paths).stream()
+                .collect(Collectors.groupingBy(Source::path));
         List<Source> found = new ArrayList<>();
         for (Input input : inputs) {
             if (!lines(input.name()).isEmpty()) {
-                source(input, Optional.ofNullable(restored.get(input.path()))).ifPresent(found::add);
+                source(input, findStored(input, stored.getOrDefault(input.path(), List.of())))
+                        .ifPresent(found::add);
             }
         }
         UUID[] ids = found.stream().map(Source::id).toArray(UUID[]::new);
@@ -150,12 +162,23 @@ final class ImportScan {
         }
     }
 
-    private Optional<Source> source(Input input, Optional<Source> restored) throws IOException {
+    /** The source that the lake already has in its store for an input: its copy, or else the latest restored version. */
+    private static Optional<Source> findStored(Input input, List<Source> atPath) {
+        return atPath.reversed().stream()
+                .filter(one -> input.key().isEmpty()
+                        ? one.origin() == Source.Origin.PATH
+                        : one.origin() == Source.Origin.UPLOAD && one.key().equals(input.key()))
+                .findFirst();
+    }
+
+    private Optional<Source> source(Input input, Optional<Source> stored) throws IOException {
         boolean uploaded = !input.key().isEmpty();
         try {
             Optional<StoredObject> file = workspace.sources().find(input.path(), input.key());
-            if (file.isEmpty() && restored.isPresent() && workspace.sources().isUnchanged(restored.get())) {
-                return restored;
+            if ((uploaded || file.isEmpty())
+                    && stored.isPresent()
+                    && workspace.sources().isUnchanged(stored.get())) {
+                return stored;
             }
             complete &= file.isPresent();
             return file.map(now -> Source.create(

@@ -1,5 +1,5 @@
 -- The sources with files that must be copied before they can be shown.
-select s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified, s.confirmed, p.files, p.length
+select s.id as source_id, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified, p.files, p.length
 from (
     select f.source, count(*) as files, sum(f.length)::bigint as length
     from media_file f

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.Reservation;
 import datapunk.lake.bus.ResultMemory;
+import datapunk.lake.bus.store.InputState;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.Fewer;
@@ -153,6 +154,7 @@ public final class Ledgers {
                 Optional.ofNullable(row.getUUID(20)),
                 KindSelection.decode(List.of(row.getArrayOfStrings(25))),
                 sizes(row.getJsonObject(21)),
+                states(row.getJsonObject(29)),
                 texts(row.getJsonArray(24)),
                 lines,
                 Optional.ofNullable(row.getUUID(28)));
@@ -160,6 +162,11 @@ public final class Ledgers {
 
     private static Map<String, Long> sizes(JsonObject json) {
         return json.fieldNames().stream().collect(Collectors.toMap(key -> key, json::getLong));
+    }
+
+    private static Map<String, InputState> states(JsonObject json) {
+        return json.fieldNames().stream()
+                .collect(Collectors.toMap(path -> path, path -> InputState.of(json.getString(path))));
     }
 
     private static List<String> texts(JsonArray array) {

@@ -36,6 +36,7 @@ public final class AffectedFiles {
     private final int shard;
     private final Map<String, AffectedFile> found = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
+    private final List<String> declined = new ArrayList<>();
     private final List<String> emptied = new ArrayList<>();
     private Predicate<Contents> expendable = Contents::locationOnly;
 
@@ -189,6 +190,9 @@ public final class AffectedFiles {
         boolean remove =
                 policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && expendable.test(contents));
         Action action = !input.uploaded() ? Action.EXTERNAL : remove ? Action.REMOVE : Action.KEEP;
+        if (remove && !input.uploaded()) {
+            declined.add(input.path());
+        }
         long bytes = input.bytes() >= 0 ? input.bytes() : new File(input.path()).length();
         var file = new AffectedFile(input.name(), bytes, contents.groups(), contents.locationOnly(), action);
         if (found.putIfAbsent(input.uploaded() ? input.key() : input.path(), file) == null && action == Action.REMOVE) {
@@ -202,6 +206,9 @@ public final class AffectedFiles {
     private List<AffectedFile> drop() throws SQLException {
         if (!dropped.isEmpty()) {
             statements.update("drop", dropped.toArray(String[]::new), shard);
+        }
+        if (!declined.isEmpty()) {
+            statements.update("decline", declined.toArray(String[]::new), shard);
         }
         return found.values().stream()
                 .sorted(Comparator.comparing(AffectedFile::name).thenComparingLong(AffectedFile::bytes))

@@ -120,7 +120,8 @@ public final class Schema {
             "V105_album_links",
             "V106_selections",
             "V107_conversation_participants",
-            "V108_pending_payments");
+            "V108_pending_payments",
+            "V109_kept_imports");
 
     private Schema() {}
 

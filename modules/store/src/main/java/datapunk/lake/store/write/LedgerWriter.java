@@ -41,7 +41,8 @@ final class LedgerWriter {
             "The location of this import's files is no longer known. Import them again.";
 
     private static final String DROPPED =
-            "The uploaded files of this import were removed when you deleted a period. Upload them again.";
+            "The files of this import were removed when you deleted a period, or replaced by newer versions. Import them"
+                    + " again.";
 
     private final Connection connection;
     private final Statements statements;
@@ -76,6 +77,9 @@ final class LedgerWriter {
                 open.connection(),
                 open.owner().shard(),
                 open.reread().map(Reread::replaced));
+        if (!open.inputs().stream().allMatch(InputPath::kept)) {
+            statements.update("import_in_place", open.owner().shard(), open.id());
+        }
         return open;
     }
 

@@ -16,6 +16,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
+import datapunk.lake.bus.store.originals.CopiesApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -136,6 +137,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(OriginalsApi.FORGET, originals::forget);
         answerRead(OriginalsApi.LIST_UNSETTLED, _ -> originals.unsettled());
         answer(OriginalsApi.SETTLE, originals::settle);
+        answer(CopiesApi.RECORD, writer::recordCopies);
     }
 
     private void answerDeletions(Deletion.Queries queries) {

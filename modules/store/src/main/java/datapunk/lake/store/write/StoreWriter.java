@@ -32,6 +32,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
 import datapunk.lake.bus.store.group.KnownContents;
+import datapunk.lake.bus.store.originals.CopiesApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
@@ -99,6 +100,11 @@ public final class StoreWriter implements AutoCloseable {
     /** The folders that this data folder watches. */
     WatchedFolders folders() {
         return new WatchedFolders(writeConnections, places.folder());
+    }
+
+    /** See {@link CopiesApi#RECORD}. */
+    Done recordCopies(CopiesApi.RecordCopies copies) throws SQLException {
+        return writeConnections.transaction(c -> CopiedInputs.record(c, places, copies));
     }
 
     /** The uploaded files within reach of this process. */

@@ -86,6 +86,9 @@ final class StoredJson {
                 if (g.modified() != 0) {
                     json.writeNumberField("modified", g.modified());
                 }
+                if (!g.from().isEmpty()) {
+                    json.writeStringField("from", g.from());
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -98,12 +101,15 @@ final class StoredJson {
         try (JsonParser json = FACTORY.createParser(text)) {
             String path = "";
             String name = "";
+            String from = "";
             boolean kept = false;
             long bytes = -1;
             long modified = 0;
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.VALUE_STRING && "path".equals(json.currentName())) {
                     path = json.getText();
+                } else if (token == JsonToken.VALUE_STRING && "from".equals(json.currentName())) {
+                    from = json.getText();
                 } else if (token == JsonToken.VALUE_STRING) {
                     name = json.getText();
                 } else if (token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE) {
@@ -113,7 +119,8 @@ final class StoredJson {
                 } else if (token == JsonToken.VALUE_NUMBER_INT) {
                     modified = json.getLongValue();
                 } else if (token == JsonToken.END_OBJECT) {
-                    inputs.add(new InputPath(path, name, kept, bytes, modified));
+                    inputs.add(new InputPath(path, name, kept, bytes, modified, from));
+                    from = "";
                     bytes = -1;
                     modified = 0;
                 }

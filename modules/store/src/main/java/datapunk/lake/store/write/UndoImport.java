@@ -41,6 +41,7 @@ final class UndoImport {
         var removal = new ReadingRemoval(connection, shard, change);
         long removed = removal.remove(readings());
         statements.update("undo_close", shard, undo.id());
+        statements.update("undo_copies", shard, undo.id());
         statements.update("undo_sample_geofences", shard, undo.id());
         removal.chooseVersions();
         if (!change.builder().hasChanges()) {

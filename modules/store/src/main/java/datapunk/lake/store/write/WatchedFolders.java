@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The folders that are watched from this data folder, and the files in them that are known. Blocks. */
@@ -41,7 +42,10 @@ final class WatchedFolders {
                     .query("folders", dataFolderId)
                     .forEach(row -> {
                         folders.add(new StoredFolder(
-                                new Owner(row.getInt(1)), row.getString(2), KindCodes.of(row.getArray(3))));
+                                new Owner(row.getInt(1)),
+                                row.getString(2),
+                                KindCodes.of(row.getArray(3)),
+                                Optional.ofNullable(row.getObject(5, Boolean.class))));
                         if (row.getBoolean(4)) {
                             fenced.add(folders.getLast().owner());
                         }
@@ -57,8 +61,8 @@ final class WatchedFolders {
         return writeConnections.transaction(c -> {
             String[] without = KindCodes.of(folder.without());
             var statements = new Statements(c, WatchedFolders.class);
-            if (statements.update("folder_change", without, shard, dataFolderId, folder.path()) == 0) {
-                statements.update("folder_add", shard, dataFolderId, folder.path(), without);
+            if (statements.update("folder_change", without, folder.keep(), shard, dataFolderId, folder.path()) == 0) {
+                statements.update("folder_add", shard, dataFolderId, folder.path(), without, folder.keep());
                 know(c, shard, folder.path(), add.present());
             }
             return Done.DONE;

@@ -18,7 +18,13 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
             when i.status in ('queued', 'running', 'waiting')
             then jsonb_path_query_array(i.given, '$[*].name ? (@ like_regex "takeout-[0-9]{8}T" flag "i")')
             else '[]' end,
-       i.without, r.masked, coalesce(r.options, '{}'), i.connection
+       i.without, r.masked, coalesce(r.options, '{}'), i.connection,
+       case when f.is_first is false then null
+            when i.status in ('undone', 'replaced') then '{}'
+            else i.in_place || (
+                select coalesce(jsonb_object_agg(g ->> 'from', 'kept'), '{}')
+                from jsonb_path_query(i.given, '$[*] ? (exists(@.from))') g
+                where original_key(g) <> all (i.dropped)) end
 from (
     select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
     from import

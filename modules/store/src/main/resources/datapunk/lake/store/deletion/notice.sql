@@ -1,1 +1,3 @@
-update import set message = concat_ws(' ', message, ?::text) where shard_key = ? and id = ?
+update import set message = concat_ws(' ', message, sentence)
+from (select ?::text as sentence) asked
+where shard_key = ? and id = ? and strpos(coalesce(message, ''), sentence) = 0

@@ -2,4 +2,4 @@
 select distinct original_key(g)
 from import i cross join jsonb_array_elements(i.given) g
 where i.given @> '[{"kept": true}]' and (g ->> 'kept')::boolean
-  and (g -> 'bytes' is null or i.place = any (?::text[]))
+  and (g -> 'bytes' is null or i.place = any (?::text[]) and not i.given @> '[{"kept": false}]')

@@ -3,7 +3,7 @@
 with asked (shard_key, epoch, place) as (
     values (?::int, ?::bigint, ?::text)
 ), imports as (
-    update import i set place = case when given @> '[{"kept": true}]' then a.place else 'moved' end
+    update import i set in_place = '{}', place = case when given @> '[{"kept": true}]' then a.place else 'moved' end
     from asked a where i.shard_key = a.shard_key and given <> '[]'
 ), media as (
     update media_source s set place = case when key = '' then 'moved' else a.place end

@@ -1,1 +1,1 @@
-insert into watched_folder (shard_key, place, path, without) values (?, ?, ?, ?)
+insert into watched_folder (shard_key, place, path, without, keep) values (?, ?, ?, ?, ?::boolean)

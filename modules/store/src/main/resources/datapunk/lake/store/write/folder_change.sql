@@ -1,1 +1,1 @@
-update watched_folder set without = ? where shard_key = ? and place = ? and path = ?
+update watched_folder set without = ?, keep = ?::boolean where shard_key = ? and place = ? and path = ?

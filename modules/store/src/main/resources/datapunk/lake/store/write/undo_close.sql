@@ -7,7 +7,7 @@ with recursive taken as (
     where i.status = 'replaced'
 ), undone as (
     update import i
-    set status = 'undone', message = null, dropped = '{}',
+    set status = 'undone', message = null, dropped = '{}', in_place = '{}',
         given = jsonb_path_query_array(i.given, '$[*] ? (@.kept == true)')
     from taken t where i.shard_key = t.shard_key and i.id = t.id
     returning i.shard_key, i.id

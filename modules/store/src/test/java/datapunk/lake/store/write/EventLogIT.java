@@ -159,7 +159,7 @@ class EventLogIT {
         lake.text("insert into account (shard_key, name, disabled) values (%d, 'member %1$d', true) returning 1"
                 .formatted(shard));
         WebhookId hook = addWebhook();
-        var folder = new FolderStoreApi.StoredFolder(lake.owner, "/exports", Set.of());
+        var folder = new FolderStoreApi.StoredFolder(lake.owner, "/exports", Set.of(), Optional.empty());
         got(BUS.ask(FolderStoreApi.ADD, new FolderStoreApi.AddFolder(folder, List.of())));
         locate(0, 1);
         assertEquals(Optional.empty(), claim(UUID.randomUUID()));

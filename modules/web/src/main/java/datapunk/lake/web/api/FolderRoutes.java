@@ -45,7 +45,8 @@ public final class FolderRoutes {
                 ctx,
                 bus.ask(
                         FolderApi.WATCH,
-                        new WatchFolder(caller.owner(), folder, KindSelection.listNames(paths.without()))));
+                        new WatchFolder(
+                                caller.owner(), folder, KindSelection.listNames(paths.without()), paths.keep())));
     }
 
     private void leave(RoutingContext ctx) {

@@ -33,8 +33,9 @@ sealed interface ImportRequest {
     /** How the files are to be read. */
     FileOptions options();
 
-    /** Files or folders of this machine, or objects or prefixes in buckets. */
-    record Paths(List<InputPath> inputs, Set<SelectableKind> without, FileOptions options) implements ImportRequest {}
+    /** Files or folders of this machine, or objects or prefixes in buckets. @param keep whether to copy single files, if it says so */
+    record Paths(List<InputPath> inputs, Optional<Boolean> keep, Set<SelectableKind> without, FileOptions options)
+            implements ImportRequest {}
 
     /** Files that were uploaded earlier. @param keep whether to keep them after the import, if it says so */
     record Uploaded(
@@ -60,9 +61,10 @@ sealed interface ImportRequest {
             Set<SelectableKind> without = without(json.getJsonArray("without", new JsonArray()));
             var options =
                     new FileOptions(readOptions(name -> Optional.ofNullable(json.getString(name))), Optional.empty());
+            Optional<Boolean> keep = Optional.ofNullable(json.getBoolean("keep"));
             return byPath
-                    ? new Paths(paths(items), without, options)
-                    : new Uploaded(uploads(items), Optional.ofNullable(json.getBoolean("keep")), without, options);
+                    ? new Paths(paths(items), keep, without, options)
+                    : new Uploaded(uploads(items), keep, without, options);
         } catch (ClassCastException e) {
             throw malformed(FORM);
         }

@@ -52,7 +52,7 @@ public final class ImportRoutes {
     /**
      * Routes that call other modules over this bus.
      *
-     * @param keepOriginals whether uploaded files stay after an import that does not say otherwise
+     * @param keepOriginals whether the lake keeps the files of an import that does not say otherwise
      * @param sample the sample life, if there is one
      */
     public ImportRoutes(
@@ -113,7 +113,7 @@ public final class ImportRoutes {
                                 caller.owner(),
                                 local(caller, paths.inputs()),
                                 false,
-                                true,
+                                paths.keep().orElse(keepOriginals),
                                 paths.without(),
                                 paths.options())));
             case ImportRequest.Uploaded sent -> sendStarted(ctx, start(caller, sent));

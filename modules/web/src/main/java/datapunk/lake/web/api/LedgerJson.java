@@ -60,6 +60,12 @@ public final class LedgerJson {
                 .put("replaces", ledger.replaces().map(UUID::toString).orElse(null))
                 .put("without", new JsonArray(KindSelection.listNames(ledger.without())))
                 .put("originals", originals(ledger.originals()));
+        if (!ledger.inputs().isEmpty()) {
+            var inputs = new JsonArray();
+            new TreeMap<>(ledger.inputs())
+                    .forEach((path, state) -> inputs.add(JsonObject.of("path", path, "state", state.code())));
+            json.put("inputs", inputs);
+        }
         ledger.connection().ifPresent(id -> json.put("connection", id.toString()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));
         if (ledger.status() == Ledger.Status.DONE) {

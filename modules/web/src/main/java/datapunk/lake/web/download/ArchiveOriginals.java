@@ -19,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +52,8 @@ final class ArchiveOriginals {
                     "'From MAILER-DAEMON' EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
     private static final int MAX_NAME = 1_000;
+    private static final Duration LOCATING_TIME = Duration.ofSeconds(20);
+    private static final Duration LOCATING_PAUSE = Duration.ofMillis(200);
 
     private interface FileTask {
         void run(MediaApi.LocatedFile file) throws IOException;
@@ -87,9 +91,14 @@ final class ArchiveOriginals {
         uploads.stream().filter(one -> !one.hasDeletedData()).forEach(one -> includedUploads.add(one.key()));
     }
 
-    /** Adds the number of files to the progress; fault {@code media-pending} if it is not known yet. */
+    /** Adds the number of files to the progress; fault {@code media-pending} if it is still not known after a while. */
     void count() throws IOException {
-        if (list(new UUID(-1, -1)).locating()) {
+        long end = System.nanoTime() + LOCATING_TIME.toNanos();
+        while (list(new UUID(-1, -1)).locating()) {
+            if (System.nanoTime() - end < 0) {
+                LockSupport.parkNanos(LOCATING_PAUSE.toNanos());
+                continue;
+            }
             throw new Fault(
                             Fault.Category.CAPACITY,
                             "media-pending",

@@ -115,7 +115,7 @@ sealed interface ExportRequest {
             if (!format.orElse("zip").equals("zip")) {
                 throw Params.malformed("kind", "is needed for a format other than zip. " + kindNames());
             }
-            return new Archive(originals.equals("true"), period);
+            return new Archive(params.text("originals").map("true"::equals).orElse(period.always()), period);
         }
         if (originals.equals("true")) {
             throw Params.malformed("originals", "applies only to the whole account, a period or a trip. Omit kind.");

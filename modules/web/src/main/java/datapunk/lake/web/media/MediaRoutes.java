@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -71,7 +72,7 @@ public final class MediaRoutes {
     /** Adds the routes that need sign-in. */
     public void add(Router router) {
         router.get("/api/media/status").handler(ctx -> sendStatus(ctx, Future.succeededFuture()));
-        router.post("/api/media/copy").handler(ctx -> sendStatus(ctx, bus.ask(MediaApi.CONFIRM_COPY, account(ctx))));
+        router.post("/api/media/copy").handler(ctx -> sendStatus(ctx, bus.ask(MediaApi.WAKE, account(ctx))));
         router.post("/api/media/scan").handler(ctx -> sendStatus(ctx, bus.ask(MediaApi.RESCAN, account(ctx))));
         router.get("/api/media/:id").handler(this::describe);
         router.get("/api/media/:id/thumbnail").handler(this::thumbnail);
@@ -226,7 +227,12 @@ public final class MediaRoutes {
     }
 
     private void sendStatus(RoutingContext ctx, Future<?> first) {
-        first.compose(_ -> bus.ask(MediaApi.STATUS, account(ctx)))
+        Optional<String> id = new Params(ctx.queryParams()).text("import");
+        if (!id.map(Params::isId).orElse(true)) {
+            throw Params.malformed("import", "must be an import ID from /api/imports.");
+        }
+        var request = new MediaApi.ReadStatus(Caller.of(ctx).owner(), id.map(UUID::fromString));
+        first.compose(_ -> bus.ask(MediaApi.STATUS, request))
                 .onSuccess(status -> Responses.reply(ctx, RecordJson.write(status)))
                 .onFailure(ctx::fail);
     }

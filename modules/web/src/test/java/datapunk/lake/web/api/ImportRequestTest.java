@@ -25,6 +25,7 @@ class ImportRequestTest {
         assertEquals(
                 new ImportRequest.Paths(
                         List.of(new InputPath(Path.of("/a/c/Takeout.zip"), "Takeout.zip", false)),
+                        Optional.empty(),
                         Set.of(),
                         FileOptions.NONE),
                 ImportRequest.of(Buffer.buffer("{\"paths\":[\"/a/b/../c/Takeout.zip\"]}")));

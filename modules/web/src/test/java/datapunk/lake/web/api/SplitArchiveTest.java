@@ -28,6 +28,7 @@ class SplitArchiveTest {
                 one.replaces(),
                 one.without(),
                 one.originals(),
+                one.inputs(),
                 announced,
                 List.of(paths).stream().map(SplitArchiveTest::line).toList(),
                 Optional.empty());

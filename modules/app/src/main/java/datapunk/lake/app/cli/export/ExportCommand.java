@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,8 +90,11 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Option(
             names = "--originals",
-            description = "Add uploaded files, photos, videos, documents and emails to the ZIP file.")
-    boolean originals;
+            negatable = true,
+            description = "Add imported files, photos, videos, documents and emails to the ZIP file. Default: yes for"
+                    + " everything, no for a period, a trip or a selection.")
+    @Nullable
+    Boolean originals;
 
     @Option(names = "--force", description = "Replace the file if it exists.")
     boolean force;
@@ -133,15 +138,21 @@ public final class ExportCommand implements Callable<Integer> {
         Optional.ofNullable(format)
                 .or(() -> extension.find() ? Optional.of(extension.group(1)) : Optional.empty())
                 .ifPresent(value -> parameters.put("format", value));
-        parameters.put("originals", Boolean.toString(originals));
+        parameters.put("originals", Boolean.toString(hasOriginals()));
         return parameters;
+    }
+
+    private boolean hasOriginals() {
+        return originals != null
+                ? originals
+                : Stream.of(kind, from, to, trip, selection).allMatch(Objects::isNull);
     }
 
     private List<String> describeOmissions(String fileName) {
         List<String> lines = new ArrayList<>();
         boolean isArchive = fileName.endsWith(".zip");
         if (isArchive
-                ? !originals
+                ? originals == null && !hasOriginals()
                 : kind != null && KINDS_WITH_FILES.matcher(kind).matches()) {
             lines.add("Photos, videos, attachments and document files are not included. To get them, add --originals"
                     + (isArchive ? "." : " and omit --kind."));

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Import files and folders: Google Takeout (zip, tgz or extracted), Records.json, Timeline,"
                     + " GPX and more.",
-            "Formats are detected by content, not by file name. Importing the same data again changes" + " nothing."
+            "Formats are detected by content, not by file name. Importing the same data again changes" + " nothing.",
+            "The lake keeps a copy of archives and single files. Folders stay in place."
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final int NANOS_BETWEEN_LOOKS = 100_000_000;
@@ -71,6 +72,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Option(names = "--report", description = "Print the full report, with the counts of each file.")
     private boolean report;
+
+    @Mixin
+    private KeepFlag keep = new KeepFlag();
 
     @Mixin
     private ReadFlags readFlags = new ReadFlags();
@@ -106,7 +110,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private int loadInto(RunningProcess process) {
         try (var lake = options.connect(process)) {
-            int code = load(lake, ImportRun.continuesInLake());
+            int code = load(lake, false);
             if (!options.json && AccountOption.selected().isEmpty()) {
                 printLink(process, lake);
             }
@@ -135,7 +139,7 @@ public final class ImportCommand implements Callable<Integer> {
             lake.token().ifPresent(token -> out.say("  Your access token, shown only this once: " + token));
             RunningProcess runningProcess = lake.process();
             try (var client = options.connect(runningProcess)) {
-                int code = load(client, ImportRun.CONTINUES_AT_START);
+                int code = load(client, true);
                 out.say("");
                 out.say("  View it on your map with: " + CommandName.with("up"));
                 return code;
@@ -143,11 +147,13 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private int load(LakeClient lake, String interruptedMessage) {
+    private int load(LakeClient lake, boolean isLakeEnding) {
         Terminal out = options.terminal();
-        JsonObject ledger = new ImportRun(lake, out, interruptedMessage)
+        JsonObject ended = new ImportRun(
+                        lake, out, isLakeEnding ? ImportRun.CONTINUES_AT_START : ImportRun.continuesInLake())
                 .follow(client -> client.startImportOf(
-                        paths.stream().map(Locations::absolute).toList(), without, readOptions));
+                        paths.stream().map(Locations::absolute).toList(), without, readOptions, keep.getChoice()));
+        JsonObject ledger = new FileWait(lake, out).await(ended, isLakeEnding);
         if (report) {
             LedgerPrinter.printReport(out, ledger);
         } else {

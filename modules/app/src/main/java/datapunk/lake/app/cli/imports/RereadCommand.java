@@ -93,7 +93,8 @@ public final class RereadCommand implements Callable<Integer> {
                     queued.add(lake.reread(waiting.remove(), acceptFewer, with, readOptions));
                 }
                 String started = queued.remove();
-                JsonObject ledger = new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> started);
+                JsonObject ended = new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> started);
+                JsonObject ledger = new FileWait(lake, out).await(ended, false);
                 LedgerPrinter.printSummary(out, ledger);
                 ledgers.add(LedgerPrinter.json(ledger));
                 result = LedgerPrinter.anyUnreadable(ledger) ? 1 : result;

@@ -55,6 +55,9 @@ public final class WatchCommand implements Callable<Integer> {
             description = "Skip these kinds of data, as in the import command.")
     private List<String> without = List.of();
 
+    @Mixin
+    private KeepFlag keep = new KeepFlag();
+
     @Override
     public Integer call() {
         Terminal out = options.terminal();
@@ -65,7 +68,9 @@ public final class WatchCommand implements Callable<Integer> {
         try (var lake = options.requireRunning()) {
             JsonObject watched = folder == null
                     ? lake.folders()
-                    : stop ? lake.leave(real(location)) : lake.watch(Locations.absolute(location), without);
+                    : stop
+                            ? lake.leave(real(location))
+                            : lake.watch(Locations.absolute(location), without, keep.getChoice());
             if (options.json) {
                 System.out.println(watched.encode());
             } else if (folder != null && !stop) {
@@ -99,7 +104,9 @@ public final class WatchCommand implements Callable<Integer> {
                 String left = one.getJsonArray("without").stream()
                         .map(String::valueOf)
                         .collect(Collectors.joining(", "));
-                out.say(one.getString("path") + (left.isEmpty() ? "" : "  (without " + left + ")"));
+                out.say(one.getString("path")
+                        + (left.isEmpty() ? "" : "  (without " + left + ")")
+                        + (one.getBoolean("keep", true) ? "" : "  (no copies)"));
                 one.getJsonArray("files").stream()
                         .map(JsonObject.class::cast)
                         .forEach(file -> out.say("  " + file.getString("path") + " " + told(file.getString("state"))));

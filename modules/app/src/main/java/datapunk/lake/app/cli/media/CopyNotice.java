@@ -39,7 +39,7 @@ public final class CopyNotice {
                 : Optional.of(
                         "Photos, documents and emails that cannot be read inside their archive are copied into the lake, which takes"
                                 + " up to " + TextFormat.bytes(bytes)
-                                + ". More than 1 GB waits for your confirmation. See: "
+                                + ". For the progress, run: "
                                 + CommandName.with("media"));
     }
 

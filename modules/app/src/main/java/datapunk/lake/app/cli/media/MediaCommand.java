@@ -4,7 +4,6 @@ import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.MediaClient;
 import datapunk.lake.app.output.TextFormat;
-import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Mixin;
 /** Shows and starts the background work on the files of photos, documents and emails. */
 @Command(
         name = "media",
-        description = "Show the progress of thumbnails, or copy photos, documents and emails out of tgz archives.",
+        description = "Show the progress of thumbnails and copies, or look for imported files again.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class MediaCommand implements Callable<Integer> {
     @Mixin
@@ -36,7 +35,7 @@ public final class MediaCommand implements Callable<Integer> {
         return run(options, MediaClient::status);
     }
 
-    @Command(name = "copy", description = "Confirm the copy whose size the status shows.")
+    @Command(name = "copy", description = "Retry the copies that had no room on the disk.")
     int copy(@Mixin GlobalOptions options) {
         return run(options, MediaClient::copy);
     }
@@ -66,6 +65,10 @@ public final class MediaCommand implements Callable<Integer> {
             lines.add("Locating the files of photos, documents and emails.");
         }
         copyLine(status.getJsonObject("copy")).ifPresent(lines::add);
+        if (status.getLong("uncopiedFiles", 0L) > 0) {
+            lines.add("Copying " + TextFormat.number(status.getLong("uncopiedFiles"), "imported file")
+                    + " into the lake.");
+        }
         if (status.getLong("unsavedUploads") > 0) {
             lines.add("Saving the media of " + TextFormat.number(status.getLong("unsavedUploads"), "upload")
                     + " before deletion.");
@@ -84,11 +87,7 @@ public final class MediaCommand implements Callable<Integer> {
                 + "; " + TextFormat.bytes(copy.getLong("freeBytes")) + " free)";
         return Optional.ofNullable(
                 switch (copy.getString("state")) {
-                    case "running" ->
-                        "Copying " + what + " out of archives. The archives must stay where they are until then.";
-                    case "waiting" ->
-                        what + " can only be shown after being copied out of their archives. Start with: "
-                                + CommandName.with("media copy");
+                    case "running" -> "Copying " + what + " out of archives.";
                     case "no-space" -> "Not enough disk space to copy " + what + " out of archives.";
                     default -> null;
                 });

@@ -31,14 +31,15 @@ class MediaCommandTest {
     }
 
     @Test
-    void aWaitingCopyShowsItsSizeAndTheCommand() {
+    void aCopyShowsItsSize() {
         var copy =
-                JsonObject.of("state", "waiting", "files", 1200, "bytes", 5_000_000_000L, "freeBytes", 9_000_000_000L);
+                JsonObject.of("state", "running", "files", 1200, "bytes", 5_000_000_000L, "freeBytes", 9_000_000_000L);
         List<String> lines = MediaCommand.lines(
                 JsonObject.of("locating", false, "unsavedUploads", 0, "thumbnailsPending", 0, "copy", copy));
         assertEquals(1, lines.size());
-        assertTrue(lines.getFirst().startsWith("1,200 files (" + TextFormat.bytes(5_000_000_000L)), lines::toString);
-        assertTrue(lines.getFirst().endsWith("media copy"));
+        assertTrue(
+                lines.getFirst().startsWith("Copying 1,200 files (" + TextFormat.bytes(5_000_000_000L)),
+                lines::toString);
     }
 
     @Test

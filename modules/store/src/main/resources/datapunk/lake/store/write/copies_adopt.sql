@@ -1,0 +1,1 @@
+select media_adopt(?, ?)

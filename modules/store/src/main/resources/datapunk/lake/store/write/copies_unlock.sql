@@ -1,0 +1,1 @@
+delete from original_lock where shard_key = ? and place = ? and key = any (?::text[]) and not deleting
