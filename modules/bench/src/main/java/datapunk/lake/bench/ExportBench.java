@@ -52,7 +52,7 @@ final class ExportBench extends ServerBench {
             imported = timeImport(lake, takeout);
             lake.post("/api/corrections", new JsonObject(NOTE));
             awaitIdle(lake);
-            exported = timeExport(lake, "", export);
+            exported = timeExport(lake, "?originals=false", export);
             put("parquet_points_seconds", timeExport(lake, "?kind=points&format=parquet", folder.resolve("a.parquet")));
             put("parquet_items_seconds", timeExport(lake, "?kind=items&format=parquet", folder.resolve("b.parquet")));
             peak = Cpu.peakMegabytes(lake.pid());

@@ -77,18 +77,20 @@ public final class IngestModule implements LakeModule {
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown; must not block
      */
     public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes) {
-        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, true, true);
+        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, new Settings(true, true));
     }
 
-    /** The same with uploads and buckets. @param maskSecrets false to store passwords, tokens and card numbers as they are */
-    public IngestModule(
-            Vertx vertx,
-            Bus bus,
-            FileStores stores,
-            LongSupplier freeBytes,
-            boolean maskSecrets,
-            boolean keepOriginals) {
-        this(vertx, bus, IngestConfig.standard(stores, freeBytes, maskSecrets, keepOriginals));
+    /**
+     * What the user has set.
+     *
+     * @param maskSecrets false to store passwords, tokens and card numbers as they are
+     * @param keepOriginals whether the files of watched folders are copied by default
+     */
+    public record Settings(boolean maskSecrets, boolean keepOriginals) {}
+
+    /** The same with uploads and buckets. */
+    public IngestModule(Vertx vertx, Bus bus, FileStores stores, LongSupplier freeBytes, Settings settings) {
+        this(vertx, bus, IngestConfig.standard(stores, freeBytes, settings.maskSecrets(), settings.keepOriginals()));
     }
 
     /** A module with other limits and intervals, for tests. */

@@ -7250,7 +7250,7 @@ components:
           type: object
           required: [state, files, bytes, freeBytes]
           properties:
-            state: {type: string, enum: [none, running, no-space]}
+            state: {type: string, enum: [none, waiting, running, no-space], description: Only earlier releases return `waiting`.}
             files: {type: integer}
             bytes: {type: integer}
             freeBytes: {type: integer}

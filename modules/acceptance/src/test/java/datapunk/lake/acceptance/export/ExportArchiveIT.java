@@ -97,8 +97,8 @@ class ExportArchiveIT {
         source.client.delete(
                 JsonObject.of("start", "2018-03-03T00:00:00Z", "end", "2018-03-03T06:00:00Z", "originals", "keep"));
         source.settle();
-        plain = ExportedZip.download(source, "", folder.resolve("plain.zip"));
-        withOriginals = ExportedZip.download(source, "?originals=true", folder.resolve("originals.zip"));
+        plain = ExportedZip.download(source, "?originals=false", folder.resolve("plain.zip"));
+        withOriginals = ExportedZip.download(source, "", folder.resolve("originals.zip"));
     }
 
     @AfterAll

@@ -203,7 +203,12 @@ public final class RunningLake implements AutoCloseable {
         return List.of(
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
-                new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets(), config.keepOriginals()),
+                new IngestModule(
+                        vertx,
+                        bus,
+                        stores,
+                        backends::freeBytes,
+                        new IngestModule.Settings(config.maskSecrets(), config.keepOriginals())),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new ImmichModule(vertx, bus, backends.databaseUrl(), stores.temporary()),
                 new ConnectionsModule(

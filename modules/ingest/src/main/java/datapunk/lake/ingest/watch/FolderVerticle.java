@@ -41,9 +41,7 @@ public final class FolderVerticle extends VerticleBase {
     private final FormatReaders readers;
     private final Buckets buckets;
     private final SingleWatcher single;
-    private final Duration pollInterval;
-    private final FolderWatcher.Timing timing;
-    private final boolean keepOriginals;
+    private final Settings settings;
     private final Map<String, FolderWatcher> watchers = new HashMap<>();
 
     /**
@@ -55,23 +53,17 @@ public final class FolderVerticle extends VerticleBase {
      */
     public FolderVerticle(
             Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval, boolean keepOriginals) {
-        this(bus, readers, stores, pollInterval, FolderWatcher.Timing.DEFAULT, keepOriginals);
+        this(bus, readers, stores, new Settings(pollInterval, FolderWatcher.Timing.DEFAULT, keepOriginals));
     }
 
-    FolderVerticle(
-            Bus bus,
-            FormatReaders readers,
-            FileStores stores,
-            Duration pollInterval,
-            FolderWatcher.Timing timing,
-            boolean keepOriginals) {
+    record Settings(Duration pollInterval, FolderWatcher.Timing timing, boolean keepOriginals) {}
+
+    FolderVerticle(Bus bus, FormatReaders readers, FileStores stores, Settings settings) {
         this.bus = bus;
         this.readers = readers;
         this.buckets = stores.buckets();
         this.single = new SingleWatcher(stores.temporary().resolve("watch.lock"));
-        this.pollInterval = pollInterval;
-        this.timing = timing;
-        this.keepOriginals = keepOriginals;
+        this.settings = settings;
     }
 
     @Override
@@ -79,7 +71,7 @@ public final class FolderVerticle extends VerticleBase {
         bus.answer(FolderApi.WATCH, this::watch);
         bus.answer(FolderApi.LEAVE, this::leave);
         bus.answer(FolderApi.LIST, question -> list(question.owner()));
-        vertx.setPeriodic(1, pollInterval.toMillis(), _ -> follow());
+        vertx.setPeriodic(1, settings.pollInterval().toMillis(), _ -> follow());
         return Future.succeededFuture();
     }
 
@@ -157,7 +149,7 @@ public final class FolderVerticle extends VerticleBase {
         return new WatchedFolder(
                 folder.path(),
                 KindSelection.listNames(folder.without()),
-                folder.keep().orElse(keepOriginals),
+                folder.keep().orElse(settings.keepOriginals()),
                 watcher == null ? List.of() : watcher.news());
     }
 
@@ -172,7 +164,8 @@ public final class FolderVerticle extends VerticleBase {
 
     private Done follow(StoredFolders stored) {
         var gone = new HashSet<>(watchers.keySet());
-        for (StoredFolder folder : stored.folders()) {
+        for (StoredFolder folder :
+                stored.folders().stream().map(this::applyDefault).toList()) {
             if (stored.fenced().contains(folder.owner())) {
                 continue;
             }
@@ -182,20 +175,16 @@ public final class FolderVerticle extends VerticleBase {
                 if (before != null) {
                     before.close();
                 }
-                watchers.put(
-                        key(folder),
-                        new FolderWatcher(
-                                        bus,
-                                        readers,
-                                        folder,
-                                        timing,
-                                        buckets,
-                                        folder.keep().orElse(keepOriginals))
-                                .start());
+                watchers.put(key(folder), new FolderWatcher(bus, readers, folder, settings.timing(), buckets).start());
             }
         }
         gone.forEach(key -> Objects.requireNonNull(watchers.remove(key)).close());
         return Done.DONE;
+    }
+
+    private StoredFolder applyDefault(StoredFolder folder) {
+        boolean keep = folder.keep().orElse(settings.keepOriginals());
+        return new StoredFolder(folder.owner(), folder.path(), folder.without(), Optional.of(keep));
     }
 
     private static String key(StoredFolder folder) {

@@ -39,19 +39,17 @@ final class FolderWatcher implements AutoCloseable {
     private final StoredFolder folder;
     private final WatchedLocation location;
     private final Timing timing;
-    private final boolean keep;
     private final ArrivingFiles arriving;
     private final Thread thread;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, NewFile> news = new LinkedHashMap<>();
 
-    FolderWatcher(Bus bus, FormatReaders readers, StoredFolder folder, Timing timing, Buckets buckets, boolean keep) {
+    FolderWatcher(Bus bus, FormatReaders readers, StoredFolder folder, Timing timing, Buckets buckets) {
         this.bus = bus;
         this.contents = new FileContents(readers);
         this.folder = folder;
         this.location = WatchedLocation.of(folder.path(), buckets);
         this.timing = timing;
-        this.keep = keep;
         this.arriving = new ArrivingFiles(timing.quiet());
         this.thread = Thread.ofPlatform().daemon().name("watch-folder").unstarted(this::run);
     }
@@ -177,7 +175,10 @@ final class FolderWatcher implements AutoCloseable {
             List<IngestApi.InputPath> inputs = wanted.stream()
                     .map(file -> new IngestApi.InputPath(location.resolve(file), file.path(), false, -1))
                     .toList();
-            ask(IngestApi.START, new IngestApi.StartImport(folder.owner(), inputs, false, keep, folder.without()));
+            ask(
+                    IngestApi.START,
+                    new IngestApi.StartImport(
+                            folder.owner(), inputs, false, folder.keep().orElse(true), folder.without()));
             LOG.info(() -> "event=folder-import files=" + wanted.size());
             wanted.forEach(file -> tell(file.path(), State.IMPORTED));
             know(wanted);

@@ -103,9 +103,7 @@ class FolderVerticleTest {
                 bus,
                 FormatReaders.standard(),
                 FileStores.temporary(temporary.resolve("lake")),
-                Duration.ofMillis(100),
-                timing,
-                true)));
+                new FolderVerticle.Settings(Duration.ofMillis(100), timing, true))));
     }
 
     private static <T> T await(Future<T> future) throws Exception {

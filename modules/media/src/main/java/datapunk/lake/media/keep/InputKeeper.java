@@ -51,7 +51,7 @@ public final class InputKeeper implements AccountLanes.Task {
     public long count(Owner owner, Optional<UUID> importId) {
         return workspace
                 .catalogue()
-                .read("keep_count", row -> row.getLong(0), owner.shard(), importId.orElse(null))
+                .read("keep_count", row -> row.getLong(0), owner.shard(), importId.orElse(null), workspace.places())
                 .getFirst();
     }
 
