@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Answers the calls of {@link FolderApi}. Of all processes on a data folder, one watches the folders; if it ends, another
