@@ -73,6 +73,7 @@ want_quick_programs() { # besides the servers
   want_decoders
   ! have tesseract || tesseract --list-langs 2>/dev/null | grep -qx deu || want tesseract-ocr-deu
   have oathtool || want oathtool
+  have gpg || want gpg gpg-agent
   have exiftool || want libimage-exiftool-perl
   [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd
 }

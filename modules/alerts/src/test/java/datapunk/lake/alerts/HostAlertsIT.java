@@ -6,15 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.backup.BackedUpLake;
-import datapunk.lake.backup.BackupConfig;
 import datapunk.lake.backup.BackupFolder;
-import datapunk.lake.backup.BackupModule;
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.night.BackupConfig;
+import datapunk.lake.backup.night.BackupModule;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.write.Retention;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.alerts.AlertView;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.edge.Proxies;
+import datapunk.lake.objects.bucket.Buckets;
+import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.store.schema.LakeContents;
@@ -129,6 +135,7 @@ class HostAlertsIT extends AlertTestCase {
             assertEquals(1, b.check().size(), "a process without backups does not resolve it");
 
             Files.createDirectories(target);
+            new KeyFile(folder.resolve("a")).adopt(RecoveryKey.generate());
             a.stopLast();
             a.start(backups(a, target));
             a.awaitMetric("backups", "lake_backups", count -> count == 1);
@@ -138,9 +145,18 @@ class HostAlertsIT extends AlertTestCase {
     }
 
     private BackupModule backups(LakeProcess lake, Path target) {
-        var backedUp = new BackedUpLake(DatabaseAddress.parse(database.url()), folder.resolve("a"), "a", "test");
+        Path data = folder.resolve("a");
+        var backedUp = new BackedUpLake(
+                DatabaseAddress.parse(database.url()),
+                data,
+                "a",
+                "test",
+                FileStores.temporary(data),
+                data.resolve("key"),
+                "");
+        var places = new BackupPlaces(data, new BackupFolder(target), Buckets.NONE);
         Instant created = Instant.now().minus(Duration.ofDays(7));
-        var config = new BackupConfig(new BackupFolder(target), 2, created, Duration.ZERO, Duration.ofMillis(20));
+        var config = new BackupConfig(places, new Retention(2, 0), 0, created, Duration.ZERO, Duration.ofMillis(20));
         return new BackupModule(lake.vertx, lake.bus, backedUp, config);
     }
 }

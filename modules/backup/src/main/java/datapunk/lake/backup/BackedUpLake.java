@@ -1,9 +1,12 @@
 package datapunk.lake.backup;
 
-import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.pg.DatabaseAddress;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Where a lake has its data.
@@ -12,31 +15,35 @@ import java.util.Optional;
  * @param data its data folder, absolute
  * @param folderId id of the data folder, by which imports find their uploaded originals
  * @param version of the program
- * @param sharedOriginals where all hosts keep uploaded originals, if not in their data folders
+ * @param connectionsKey the file with the key for the secrets of connections and second factors; it may be missing
+ * @param settings the text of a settings file that has them all
  */
 public record BackedUpLake(
-        DatabaseAddress database, Path data, String folderId, String version, Optional<ObjectStore> sharedOriginals) {
+        DatabaseAddress database,
+        Path data,
+        String folderId,
+        String version,
+        FileStores stores,
+        Path connectionsKey,
+        String settings) {
 
-    /** A lake whose originals are in its data folder. */
-    public BackedUpLake(DatabaseAddress database, Path data, String folderId, String version) {
-        this(database, data, folderId, version, Optional.empty());
-    }
-
-    /** The uploaded originals. */
-    Originals originals() {
-        return new Originals(data.resolve("uploads"), sharedOriginals);
-    }
-
-    /** Refuses a backup location that would hold the lake's own originals, because old backups take theirs with them. */
-    void requireApart(BackupTarget target) {
-        if (sharedOriginals.map(ObjectStore::location).equals(Optional.of(target.location() + "/originals"))) {
-            throw new BackupException("Cannot back up to " + target.location() + ": its folder \"originals\" is"
-                    + " lake.originals.url. Use another location, such as " + target.location() + "/backups.");
+    /** The texts that a backup keeps beside the data, by their names in it. */
+    public Map<String, String> readExtras() throws IOException {
+        Map<String, String> extras = new TreeMap<>(Map.of(Inventory.SETTINGS, settings));
+        if (Files.exists(connectionsKey)) {
+            extras.put(Inventory.CONNECTIONS_KEY, Files.readString(connectionsKey));
         }
+        return extras;
     }
 
     /** Folder of the private PostgreSQL. */
     static Path servers(Path data) {
         return data.resolve("postgres");
+    }
+
+    /** Without the settings, which can have passwords. */
+    @Override
+    public String toString() {
+        return "BackedUpLake[" + data + "]";
     }
 }

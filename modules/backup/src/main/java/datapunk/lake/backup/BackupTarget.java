@@ -1,73 +1,115 @@
 package datapunk.lake.backup;
 
-import datapunk.lake.backup.Manifest.Reason;
-import datapunk.lake.store.schema.LakeContents;
+import datapunk.lake.backup.files.Transfer;
+import datapunk.lake.backup.files.UnreadableException;
+import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.objects.ObjectStore;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.logging.Logger;
 
 /** Where backups are kept: a folder, or a prefix in a bucket. Both have the same layout. */
-public interface BackupTarget {
-    /**
-     * A complete backup.
-     *
-     * @param location its path or URL
-     */
-    record Entry(String location, Manifest manifest) {
-        /** The last part of its location. */
-        public String name() {
-            return location.substring(location.lastIndexOf('/') + 1);
+public sealed interface BackupTarget permits BackupFolder, BackupBucket {
+    /** How the name of a backup starts. */
+    String PREFIX = "lake-";
+
+    /** How the name of something that is being written or deleted ends. */
+    String UNFINISHED = ".unfinished";
+
+    /** A finished backup, as far as it can be known without its key. */
+    record Entry(BackupTarget target, String name, Cover cover) {
+        /** Its path or URL. */
+        public String location() {
+            return target.location() + "/" + name;
+        }
+
+        /** Whether this key opens it, or it needs none. */
+        public boolean opensWith(Optional<RecoveryKey> key) {
+            return cover.keyId().isEmpty() || cover.keyId().equals(key.map(RecoveryKey::id));
         }
     }
 
-    /** The path or URL. */
-    String location();
+    /** The right to write and delete backups. */
+    interface Session extends Closeable {
+        /** Creates the empty folder in which a backup is put together. It is deleted with the session. */
+        Path stage(String name) throws IOException;
 
-    /** All complete backups, newest first. One whose manifest is damaged or of a newer format is left out. */
-    List<Entry> entries() throws IOException;
+        /** Turns that folder into a backup, which appears whole or not at all. */
+        void publish(Path staged, String name, LongConsumer counter) throws IOException;
+
+        /** Deletes a backup, which disappears at once. */
+        void delete(String name) throws IOException;
+
+        /**
+         * Deletes what failed backups have left, unless another process is writing one.
+         *
+         * @return whether none is, so that shared files may be deleted too
+         */
+        boolean sweep() throws IOException;
+    }
+
+    /** Its objects. */
+    ObjectStore store();
+
+    /** The names of the finished backups. */
+    Set<String> names() throws IOException;
 
     /** A cheap value that changes when {@link #entries} should be read again. */
     long revision() throws IOException;
 
-    /** Whether the last backup is whole and holds the same data. */
-    boolean lastHolds(LakeContents contents);
-
-    /**
-     * Why no backup can be written, if that is known without trying.
-     *
-     * @param data the lake's data folder
-     */
+    /** Why no backup can be written for the lake in this data folder, if that is known without trying. */
     Optional<String> problem(Path data);
 
-    /**
-     * Writes a backup.
-     *
-     * @throws BackupException when that fails; then no backup appears
-     */
-    Entry write(BackedUpLake lake, Reason reason, Progress progress);
+    /** Whether it is in this data folder, and on its disk. */
+    boolean isInside(Path data);
 
     /**
-     * Deletes backups that the lake made by itself and that newer ones replace. Those that somebody asked for stay.
+     * Begins to write, for the lake in this data folder.
      *
-     * @param nights how many nightly ones are kept, or 0 for all; the last one before an update is kept besides
+     * @throws BackupException when it is unavailable or in use
      */
-    void deleteOld(int nights) throws IOException;
+    Session open(Path data) throws IOException;
+
+    /** The path or URL. */
+    default String location() {
+        return store().location();
+    }
 
     /**
-     * Those that {@link #deleteOld} deletes.
+     * The backup with this name.
      *
-     * @param all newest first
+     * @throws UnreadableException when it has no sound manifest
+     * @throws BackupException when its format is newer than this version
      */
-    static <T> List<T> surplus(List<T> all, Function<T, Manifest> manifest, int nights) {
-        Function<Reason, Stream<T>> of =
-                reason -> all.stream().filter(backup -> manifest.apply(backup).reason() == reason);
-        var surplus = new ArrayList<>(
-                of.apply(Reason.NIGHT).skip(nights == 0 ? all.size() : nights).toList());
-        surplus.addAll(of.apply(Reason.UPDATE).skip(1).toList());
-        return surplus;
+    default Entry entry(String name) throws IOException {
+        String file = name + "/" + Manifest.NAME;
+        var text = new ByteArrayOutputStream();
+        Transfer.copy(() -> store().open(file), text, _ -> {});
+        return new Entry(
+                this, name, Manifest.parse(text.toString(StandardCharsets.UTF_8), location() + "/" + file, Cover::of));
+    }
+
+    /** All finished backups, newest first. One whose manifest is damaged or of a newer format is left out. */
+    default List<Entry> entries() throws IOException {
+        List<Entry> found = new ArrayList<>();
+        for (String name : names()) {
+            try {
+                found.add(entry(name));
+            } catch (UnreadableException | BackupException e) {
+                Logger.getLogger(BackupTarget.class.getName())
+                        .warning(() -> "event=backup-damaged why=\"" + e.getMessage() + "\"");
+            }
+        }
+        found.sort(Comparator.comparing((Entry entry) -> entry.cover().made()).reversed());
+        return found;
     }
 }

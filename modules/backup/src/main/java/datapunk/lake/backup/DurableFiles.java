@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +19,18 @@ import java.util.stream.Stream;
 public final class DurableFiles {
     private DurableFiles() {}
 
+    /** Writes a text that only its owner can read, which is there as a whole or not at all. */
+    public static void writePrivately(Path file, String text) throws IOException {
+        Path fresh = Files.createTempFile(folder(file), file.getFileName().toString(), ".new");
+        try {
+            Files.writeString(fresh, text);
+            force(fresh);
+            move(fresh, file);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+    }
+
     /** Writes a text, which is there as a whole or not at all. */
     public static void write(Path file, String text) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -27,7 +40,7 @@ public final class DurableFiles {
     }
 
     /** The folder in which a file or folder lies. */
-    static Path folder(Path path) {
+    public static Path folder(Path path) {
         return Objects.requireNonNull(path.toAbsolutePath().getParent(), "the root lies in no folder");
     }
 
@@ -36,6 +49,24 @@ public final class DurableFiles {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         forceNames(folder(to));
         forceNames(folder(from));
+    }
+
+    /** The path itself, or else the nearest folder above it that exists. A broken link counts as existing. */
+    public static Path existing(Path path) {
+        Path found = path.toAbsolutePath();
+        while (!Files.exists(found, LinkOption.NOFOLLOW_LINKS)) {
+            found = folder(found);
+        }
+        return found;
+    }
+
+    /** Forces a folder with all that is in it to disk. */
+    static void forceAll(Path folder) throws IOException {
+        try (Stream<Path> inside = Files.walk(folder)) {
+            for (Path path : inside.toList()) {
+                forceNames(path);
+            }
+        }
     }
 
     /** Forces what was written into a file to disk. */
@@ -67,7 +98,7 @@ public final class DurableFiles {
     }
 
     /** Size of the files directly in a folder, 0 if there is none. Somebody may be writing to them. */
-    static long size(Path folder) {
+    public static long size(Path folder) {
         File[] files = folder.toFile().listFiles();
         return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param folder on the disk
  * @param reserve bytes that must stay free
  */
-record FreeSpace(Path folder, long reserve) {
+public record FreeSpace(Path folder, long reserve) {
     /** Room for the lake itself: a few million more observations, logs, and the work of PostgreSQL. */
     private static final long FOR_THE_LAKE = 1_000_000_000;
 
@@ -19,7 +19,7 @@ record FreeSpace(Path folder, long reserve) {
     private static final double THOUSAND = 1000;
 
     /** The disk of a folder, which exists. @param data folder of the lake, which exists */
-    static FreeSpace of(Path folder, Path data) throws IOException {
+    public static FreeSpace of(Path folder, Path data) throws IOException {
         Path servers = BackedUpLake.servers(data);
         var store = Files.getFileStore(folder);
         boolean shared = store.equals(Files.getFileStore(data))
@@ -32,7 +32,7 @@ record FreeSpace(Path folder, long reserve) {
     }
 
     /** Checks that this many bytes can be written. @param what they are for, such as "a backup" */
-    void require(long bytes, String what) {
+    public void require(long bytes, String what) {
         long free = free();
         if (free - reserve < bytes) {
             throw new NoSpaceException("Not enough space for " + what + " in " + folder + ": it needs about "
@@ -42,7 +42,7 @@ record FreeSpace(Path folder, long reserve) {
     }
 
     /** Checks, while something is written, that the reserve has not been used up. */
-    void look() {
+    public void look() {
         if (free() < reserve / 2) {
             throw new NoSpaceException("Not enough space left in " + folder + ": " + size(reserve)
                     + " must stay free for the lake, but only " + size(free())

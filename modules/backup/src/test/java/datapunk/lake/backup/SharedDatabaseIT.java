@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.backup.dump.PostgresClient;
+import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.place.BackupFinder;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.restore.BackupRestore;
+import datapunk.lake.backup.write.BackupWriter;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Database;
@@ -82,21 +87,25 @@ class SharedDatabaseIT {
         execute(database, FIX);
         DatabaseAddress address = DatabaseAddress.parse(database.url());
         assertEquals(Optional.empty(), DumpCheck.programs(address, true));
-        return new BackupWriter(
-                        new BackedUpLake(address, data, "place", "1.2"),
-                        new BackupFolder(data.resolve("backups")),
-                        (_, _) -> {})
-                .write(Manifest.Reason.REQUEST);
+        var lake = new SmallLake(database, data);
+        BackupPlaces places = lake.places(data.resolve("backups"));
+        return new BackupWriter(lake.describe(), places.orderManual(places.preferred()), (_, _) -> {}).write();
     }
 
     private void restore(Path backup, TestDatabase into) throws IOException, SQLException {
-        new LakeRestore(data, "place", (_, _) -> {})
-                .intoDatabase(new BackupFolder(data).find(backup.toString()), DatabaseAddress.parse(into.url()));
+        var lake = new SmallLake(into, data);
+        Backup found =
+                Backup.open(new BackupFinder(lake.places(data)).find(backup.toString(), false), RecoveryKey::generate);
+        new BackupRestore(
+                        new LakeRestore(data, "place", (_, _) -> {}),
+                        lake.describe().stores(),
+                        found)
+                .intoDatabase(DatabaseAddress.parse(into.url()), true);
         assertEquals("{2}", value(into, "select lon from block"));
     }
 
     private static void edit(Backup backup, Consumer<JsonObject> change) throws IOException {
-        Path file = backup.folder().resolve(Manifest.NAME);
+        Path file = Path.of(backup.location()).resolve(Manifest.NAME);
         var manifest = new JsonObject(Files.readString(file));
         change.accept(manifest);
         Files.writeString(file, manifest.encode());
@@ -111,7 +120,7 @@ class SharedDatabaseIT {
         Backup backup = backUp(owner);
 
         TestDatabase target = owner(image());
-        restore(backup.folder(), target);
+        restore(Path.of(backup.location()), target);
         assertEquals("b", value(target, "select tags -> 'a' from notes"));
         assertEquals("t", value(target, "select to_regclass('private') is null"));
     }
@@ -120,7 +129,7 @@ class SharedDatabaseIT {
     void aBackupOfTheFirstFormatRestoresWithoutItsForeignSchemas() throws Exception {
         TestDatabase source = image();
         Backup backup = backUp(source);
-        DurableFiles.delete(backup.database());
+        DurableFiles.delete(Path.of(backup.location(), "database"));
         Shell.Result dumped = Shell.run(
                 PostgresClient.find(backup.manifest().postgres())
                         .bin()
@@ -130,11 +139,11 @@ class SharedDatabaseIT {
                 "--no-owner",
                 "--no-privileges",
                 "--exclude-table-data=*.spatial_ref_sys",
-                "--file=" + backup.database(),
+                "--file=" + Path.of(backup.location(), "database"),
                 source.url());
         assertTrue(dumped.ok(), dumped::output);
         var files = new JsonObject();
-        try (Stream<Path> inside = Files.list(backup.database())) {
+        try (Stream<Path> inside = Files.list(Path.of(backup.location(), "database"))) {
             for (Path file : inside.toList()) {
                 files.put(
                         "database/" + file.getFileName(),
@@ -147,12 +156,13 @@ class SharedDatabaseIT {
         }
         edit(backup, manifest -> {
             manifest.put("files", files).remove("format");
+            manifest.remove("inventory");
             manifest.getJsonObject("tables").put("other.t", 1);
         });
 
-        restore(backup.folder(), image());
+        restore(Path.of(backup.location()), image());
         TestDatabase plain = owner(TestServers.database());
-        restore(backup.folder(), plain);
+        restore(Path.of(backup.location()), plain);
         assertEquals(
                 "plpgsql,postgis", value(plain, "select string_agg(extname, ',' order by extname) from pg_extension"));
     }
@@ -163,9 +173,9 @@ class SharedDatabaseIT {
         Backup backup = backUp(source);
         TestDatabase target = TestServers.database();
         edit(backup, manifest -> manifest.put("migrations", JsonArray.of("V999_future")));
-        assertNewer(assertThrows(BackupException.class, () -> restore(backup.folder(), target)));
-        edit(backup, manifest -> manifest.clear().put("format", Manifest.FORMAT + 1));
-        assertNewer(assertThrows(BackupException.class, () -> restore(backup.folder(), target)));
+        assertNewer(assertThrows(BackupException.class, () -> restore(Path.of(backup.location()), target)));
+        edit(backup, manifest -> manifest.clear().put("format", Cover.ENCRYPTED_FORMAT + 1));
+        assertNewer(assertThrows(BackupException.class, () -> restore(Path.of(backup.location()), target)));
         assertNewer(assertThrows(BackupException.class, () -> restore(data.resolve("backups"), target)));
         assertEquals("t", value(target, "select to_regclass('migration') is null"));
 

@@ -18,7 +18,6 @@ import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.RestorableMember;
 import datapunk.lake.acceptance.support.Takeout;
-import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.account.StoreTarget;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
@@ -187,11 +186,8 @@ class AccountRestoreIT {
         assertEquals(JsonObject.of("id", 2, "name", "Anna"), restored.getJsonObject("account"));
         assertEquals(RestorableMember.POINTS, restored.getLong("points"));
         assertEquals(0, restored.getLong("missingFiles"));
-        assertTrue(new BackupFolder(data)
-                .find(restored.getString("previous"))
-                .manifest()
-                .originals()
-                .containsKey("2/" + new Sha256().add(later).hex()));
+        assertTrue(Files.readString(Path.of(restored.getString("previous"), "files.jsonl"))
+                .contains("2/" + new Sha256().add(later).hex()));
         assertNoScratch();
         start();
         assertEquals(

@@ -13,8 +13,8 @@ import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.ShareLink;
 import datapunk.lake.acceptance.support.Takeout;
-import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
@@ -139,7 +139,11 @@ class BackupIT {
     private void onANewMachine(Path usb, List<String> before) throws IOException {
         Path data = folder.resolve("new");
         try (var program = LakeProgram.withOwnServers(data)) {
-            done(program.run("restore", usb.toString()));
+            done(program.run(
+                    "restore",
+                    usb.toString(),
+                    "--key-file",
+                    data().resolve("backup.key.unconfirmed").toString()));
         }
         try (var lake = LakeUnderTest.withOwnServers(data)) {
             assertEquals(before, DatabaseContent.of(database(data)));
@@ -160,7 +164,7 @@ class BackupIT {
             assertEquals(500, done(program.run("backup", "--json")).json().getLong("fixes"));
         }
         String name =
-                new BackupFolder(data().resolve("backups")).list().getFirst().name();
+                new BackupFolder(data().resolve("backups")).entries().getFirst().name();
         try (var program = new LakeProgram(data(), first.url())) {
             var refused = program.run("restore", name);
             assertEquals(1, refused.code());
@@ -181,25 +185,28 @@ class BackupIT {
     @Test
     @Tag("slow")
     void killedInTheMiddleABackupIsNoneAndARestorationChangesNothing() throws Exception {
-        Path backups = data().resolve("backups");
+        Path backups = Files.createDirectory(folder.resolve("usb"));
         Path records = Takeout.file(folder.resolve("records.json"), Takeout.records(0, RECORDS));
         try (var program = LakeProgram.withOwnServers(data())) {
             List<String> content;
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 lake.load(records);
-                Process backup = program.begin("backup");
+                done(program.runProcess("backup", backups.toString()));
+                var earlier = new BackupFolder(backups).entries();
+                Process backup = program.begin("backup", backups.toString());
                 Await.until("a backup is being written", () -> unfinished(backups));
                 backup.destroyForcibly().waitFor();
-                assertEquals(List.of(), new BackupFolder(backups).list());
-                done(program.runProcess("backup"));
-                assertEquals(1, new BackupFolder(backups).list().size());
+                assertEquals(earlier, new BackupFolder(backups).entries());
+                done(program.runProcess("backup", "--verify", backups.toString()));
+                done(program.runProcess("backup", backups.toString()));
+                assertEquals(2, new BackupFolder(backups).entries().size());
                 assertTrue(!unfinished(backups), "what was left of the first one is deleted");
                 lake.load(Takeout.file(folder.resolve("more.json"), Takeout.records(RECORDS, RECORDS + 10)));
                 content = DatabaseContent.of(database(data()));
             }
-            Backup backup = new BackupFolder(backups).list().getFirst();
+            BackupTarget.Entry backup = new BackupFolder(backups).entries().getFirst();
             for (String reached : List.of("restored/data", "restored/data/postmaster.pid")) {
-                Process restoration = program.begin("restore", backup.name());
+                Process restoration = program.begin("restore", backup.location());
                 Await.until(
                         reached, () -> Files.exists(data().resolve("postgres").resolve(reached)));
                 restoration.destroyForcibly().waitFor();

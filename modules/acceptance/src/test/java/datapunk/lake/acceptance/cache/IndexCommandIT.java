@@ -70,8 +70,10 @@ class IndexCommandIT {
                         .formatted(role, second.name()));
         var ordinary = new TestDatabase(second.host(), second.port(), second.name(), role, "secret");
         try (var program = new LakeProgram(data, ordinary.url())) {
-            String backup =
-                    new BackupFolder(data.resolve("backups")).list().getFirst().name();
+            String backup = new BackupFolder(data.resolve("backups"))
+                    .entries()
+                    .getFirst()
+                    .name();
             assertFalse(expect(0, program.run("restore", backup)).contains("amcheck"));
             program.up();
             JsonObject list = program.run("index", "list", "import_file_content_hash", "--json")

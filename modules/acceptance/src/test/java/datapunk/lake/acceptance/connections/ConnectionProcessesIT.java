@@ -13,7 +13,6 @@ import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.BreakingProxy;
 import datapunk.lake.testkit.Dovecot;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections across kills, processes and restores, in the default heap. */
+/** Connections across kills, processes and the loss of their key, in the default heap. */
 @Tag("integrity")
 class ConnectionProcessesIT {
     @TempDir
@@ -132,40 +131,22 @@ class ConnectionProcessesIT {
     }
 
     @Test
-    void aRestoredLakeAsksForThePasswordAndContinues() throws Exception {
+    void withoutItsKeyALakeAsksForThePasswordAndContinues() throws Exception {
         Path data = folder.resolve("data");
-        String backups = folder.resolve("backups").toString();
-        TestDatabase restored = TestServers.database();
         try (var server = new Dovecot()) {
-            var box = new SyncedMailbox(server, "restored", restored);
-            box.deliver("INBOX", "a");
-            String id;
-            String token;
-            try (var lake = LakeUnderTest.fresh(data);
-                    var program = new LakeProgram(data, lake.database().url())) {
-                token = lake.token();
-                var client = new ConnectionClient(lake.url(), token);
-                id = client.add(box.describe());
+            try (var lake = LakeUnderTest.fresh(data)) {
+                var box = new SyncedMailbox(server, "keyless", lake.database());
+                box.deliver("INBOX", "a");
+                var client = new ConnectionClient(lake.url(), lake.token());
+                String id = client.add(box.describe());
                 assertEquals("synced", client.awaitResult(id));
                 assertFalse(lake.database()
                         .queryText("select c::text || encode(secret, 'escape') from connection c")
                         .contains(Dovecot.PASSWORD.substring(0, 6)));
-                assertEquals(
-                        "rw-------",
-                        PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve("connections.key"))));
-                assertEquals(0, program.run("backup", backups).code());
-            }
-            Path moved = folder.resolve("moved");
-            try (var program = new LakeProgram(moved, restored.url())) {
-                var result = program.run("restore", backups);
-                assertEquals(0, result.code(), result::err);
-            }
-            try (var lake = LakeUnderTest.over(restored, moved)) {
-                var client = new ConnectionClient(lake.url(), token);
-                assertEquals("secret-needed", client.awaitResult(id));
-                Path key = Files.copy(data.resolve("connections.key"), moved.resolve("connections.key"));
-                assertEquals("synced", client.sync(id, false));
+                Path key = data.resolve("connections.key");
+                assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
                 Files.delete(key);
+                assertEquals("secret-needed", client.sync(id, false));
                 box.deliver("INBOX", "b");
                 client.send(400, "PUT", "connections/" + id, box.describe().put("password", ""));
                 client.send(200, "PUT", "connections/" + id, box.describe());

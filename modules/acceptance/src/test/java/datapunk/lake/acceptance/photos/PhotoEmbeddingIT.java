@@ -183,7 +183,7 @@ class PhotoEmbeddingIT {
                     program.run(
                                     "restore",
                                     new BackupFolder(data.resolve("backups"))
-                                            .list()
+                                            .entries()
                                             .getFirst()
                                             .name())
                             .code());

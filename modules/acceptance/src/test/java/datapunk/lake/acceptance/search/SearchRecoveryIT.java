@@ -51,8 +51,10 @@ class SearchRecoveryIT {
         }
         TestDatabase second = TestServers.database();
         try (var program = program(data, second)) {
-            String backup =
-                    new BackupFolder(data.resolve("backups")).list().getFirst().name();
+            String backup = new BackupFolder(data.resolve("backups"))
+                    .entries()
+                    .getFirst()
+                    .name();
             assertEquals(0, program.run("restore", backup).code());
             assertEquals("1", second.queryText("select count(*) from embedding"));
             assertOnlyTulips(program.up().client(), data, second, "quokka");

@@ -196,6 +196,11 @@ class BucketsIT extends SharedOriginalsIT {
                 lake.client.undo(id);
                 assertEquals(List.of(), stored());
             }
+            done(program.run(
+                    "backup",
+                    "--confirm-key",
+                    "--key-file",
+                    folder.resolve("data/backup.key.unconfirmed").toString()));
             var restored = done(program.run("restore", backup, "--account", "Anna", "--json"));
             assertTrue(restored.json().getString("previous").startsWith(url), restored::toString);
             assertEquals(List.of("2/" + hash), stored());
@@ -219,7 +224,11 @@ class BucketsIT extends SharedOriginalsIT {
                             .withVariable("AWS_SECRET_ACCESS_KEY", "wrong")
                             .run("restore", backup));
             proxy.breakResponsesAfter(20_000, () -> {});
-            done(program.run("restore", backup));
+            done(program.run(
+                    "restore",
+                    backup,
+                    "--key-file",
+                    folder.resolve("data/backup.key.unconfirmed").toString()));
             proxy.repair();
         }
         try (var lake = LakeUnderTest.withSettings(empty, folder.resolve("new"), shared())) {

@@ -15,6 +15,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.files.ListedFile;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.StoredObject;
@@ -23,6 +24,7 @@ import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -182,8 +184,11 @@ class SharedOriginalsIT {
             assertEquals(100, second.awaitEnd(id).getLong("stored"));
             reread(second, id);
             Path usb = Files.createDirectory(folder.resolve("usb"));
-            new LakeBackups(config("second"), (_, _) -> {}).write(new BackupFolder(usb));
-            assertEquals(-1, Files.mismatch(records, usb.resolve("originals/1/" + hash)));
+            var backups = new LakeBackups(config("second"), (_, _) -> {});
+            var copy = new ByteArrayOutputStream();
+            backups.write(backups.places().orderManual(new BackupFolder(usb)))
+                    .copyShared(ListedFile.stored("1/" + hash, 0, ""), copy, _ -> {});
+            assertArrayEquals(Files.readAllBytes(records), copy.toByteArray());
             JsonObject summary = second.client.summary();
             JsonObject deleted = second.client.delete(
                     Instant.parse(summary.getString("first")), Instant.parse(summary.getString("last")));

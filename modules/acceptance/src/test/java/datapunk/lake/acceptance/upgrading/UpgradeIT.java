@@ -14,6 +14,7 @@ import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.Manifest;
+import datapunk.lake.backup.Reason;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.Sql;
@@ -35,6 +36,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +87,7 @@ class UpgradeIT {
         Map<String, String> expected;
         try (var fresh = LakeUnderTest.fresh(folder.resolve("fresh"));
                 var updated = LakeUnderTest.over(old, data)) {
-            assertEquals(List.of(), new BackupFolder(folder.resolve("fresh/backups")).list(), "it was empty");
+            assertEquals(List.of(), listBackups(folder.resolve("fresh/backups")), "it was empty");
             fresh.load(records, semantic);
             expected = answers(fresh);
             answersAre(expected, updated);
@@ -93,17 +95,17 @@ class UpgradeIT {
             JsonObject again = updated.load(records, semantic);
             assertEquals(212, again.getLong("duplicate"), again::encodePrettily);
         }
-        List<Backup> backups = new BackupFolder(data.resolve("backups")).list();
+        List<Backup> backups = listBackups(data.resolve("backups"));
         assertEquals(1, backups.size());
         Manifest manifest = backups.getFirst().manifest();
-        assertEquals(Manifest.Reason.UPDATE, manifest.reason());
+        assertEquals(Reason.UPDATE, manifest.cover().reason());
         assertEquals(
                 Schema.MIGRATIONS.subList(0, OLD_MIGRATIONS),
                 manifest.contents().migrations());
         assertEquals(200, manifest.contents().fixes());
         try (var sameVersion = LakeUnderTest.over(old, data)) {
             assertEquals(200, sameVersion.client.summary().getLong("fixes"));
-            assertEquals(1, new BackupFolder(data.resolve("backups")).list().size());
+            assertEquals(1, listBackups(data.resolve("backups")).size());
         }
         restoredItAnswersTheSame(backups.getFirst(), expected);
     }
@@ -113,7 +115,7 @@ class UpgradeIT {
         TestDatabase database = TestServers.database();
         Path data = folder.resolve("restored");
         try (var program = new LakeProgram(data, database.url())) {
-            var restored = program.run("restore", backup.folder().toString());
+            var restored = program.run("restore", backup.location());
             assertEquals(0, restored.code(), restored::toString);
         }
         try (var lake = LakeUnderTest.over(database, data)) {
@@ -153,11 +155,10 @@ class UpgradeIT {
     @ValueSource(strings = {"cc5c1bc4", "0fbe4160", "16f13d96", "bcda5528"})
     void aReleaseIsUpgradedInPlace(String name) throws Exception {
         var release = new RecordedRelease(RELEASES.resolve(name));
-        Backup recorded =
-                new BackupFolder(release.folder().resolve("backup")).list().getFirst();
+        Backup recorded = listBackups(release.folder().resolve("backup")).getFirst();
         old.execute("drop schema public cascade");
         Path restore = PostgresClient.find(recorded.manifest().postgres()).bin().resolve("pg_restore");
-        String dump = recorded.folder().resolve("database").toString();
+        String dump = recorded.location() + "/database";
         assertTrue(run(restore.toString(), "--no-owner", "--exit-on-error", "--dbname=" + old.url(), dump));
         Path data = Files.createDirectory(folder.resolve(name));
         assertTrue(run("cp", "-R", release.folder() + "/backup/originals", data + "/uploads"));
@@ -187,10 +188,9 @@ class UpgradeIT {
         List<String> released = recorded.manifest().contents().migrations();
         assertEquals(
                 released.equals(Schema.MIGRATIONS) ? List.of() : List.of(released),
-                new BackupFolder(data.resolve("backups"))
-                        .list().stream()
-                                .map(backup -> backup.manifest().contents().migrations())
-                                .toList());
+                listBackups(data.resolve("backups")).stream()
+                        .map(backup -> backup.manifest().contents().migrations())
+                        .toList());
     }
 
     @Test
@@ -215,5 +215,9 @@ class UpgradeIT {
 
     private static boolean run(String... words) throws IOException, InterruptedException {
         return new ProcessBuilder(words).inheritIO().start().waitFor() == 0;
+    }
+
+    private static List<Backup> listBackups(Path folder) throws IOException {
+        return Backup.openAll(new BackupFolder(folder).entries(), Optional.empty());
     }
 }

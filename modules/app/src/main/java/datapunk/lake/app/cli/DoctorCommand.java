@@ -127,7 +127,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private static Finding backups(LakeConfig config) {
-        BackupTarget target = config.backupTarget();
+        BackupTarget target = config.backupPlaces().preferred();
         return config.databaseUrl()
                 .map(url -> DumpCheck.programs(DatabaseAddress.parse(url), true))
                 .orElseGet(() -> DumpCheck.privatePrograms(config.data()))

@@ -7,6 +7,7 @@ import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.ask.AskCommand;
 import datapunk.lake.app.cli.ask.LlmCommand;
 import datapunk.lake.app.cli.audit.AuditCommand;
+import datapunk.lake.app.cli.backup.BackupCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.connections.ConnectionsCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;

@@ -1,5 +1,8 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.backup.BackupText;
+import datapunk.lake.app.cli.backup.RecoveryKeyOption;
+import datapunk.lake.app.cli.backup.RestoreText;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.RootFolderCheck;
@@ -11,14 +14,17 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
-import datapunk.lake.backup.LakeRestore.Restored;
 import datapunk.lake.backup.PostgresUpgrade;
+import datapunk.lake.backup.restore.BackupRestore;
+import datapunk.lake.backup.restore.ConnectionsKeyFile;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.recovery.restore.RecoveryTarget;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -36,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The backup is restored next to the current data and verified before it replaces it. An"
                     + " interrupted restore leaves the lake unchanged.",
+            "An encrypted backup needs the recovery key. A new data folder asks for it.",
             "Recovery to a point in time needs an archive: set lake.recovery.archive, or archive in the cluster file.",
             "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link",
             "With --account, only that member's data is replaced, after a new backup, and nobody is signed out."
@@ -43,6 +50,15 @@ import picocli.CommandLine.Parameters;
 final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    private RecoveryKeyOption key = new RecoveryKeyOption();
+
+    @Option(
+            names = "--without-folders",
+            description =
+                    "Do not copy the files of imported folders that are gone into the lake, for example because their disk will be connected again.")
+    private boolean withoutFolders;
 
     @Parameters(
             arity = "0..1",
@@ -100,9 +116,7 @@ final class RestoreCommand implements Callable<Integer> {
             RootFolderCheck.checkRestore(config);
         }
         Terminal out = options.terminal();
-        var backups = new LakeBackups(
-                config,
-                (step, bytes) -> out.progress("  " + step + (bytes == 0 ? " …" : ": " + TextFormat.bytes(bytes))));
+        var backups = new LakeBackups(config, BackupText.showProgress(out));
         var archive = new PointInTime(config, backups.restore(), out, options.json);
         if (target.isPresent()) {
             archive.recover(target.get(), dryRun);
@@ -150,7 +164,8 @@ final class RestoreCommand implements Callable<Integer> {
         if (backups.restore().isAside(folder) || PointInTime.isClusterAside(options.config(), from)) {
             throw new CommandException("--account needs a backup, not a database that a restore has set aside.");
         }
-        JsonObject result = member.run(from, backups, out);
+        JsonObject result = member.run(
+                backups.open(from, false, () -> key.ask(options)), backups, new RestoreText(options.config(), out));
         archive.sayStart();
         if (options.json) {
             System.out.println(result.encode());
@@ -160,27 +175,35 @@ final class RestoreCommand implements Callable<Integer> {
     private void restore(String from, LakeBackups backups, Terminal out, PointInTime archive) throws IOException {
         long begun = System.nanoTime();
         Path folder = Path.of(from).toAbsolutePath().normalize();
+        var result = new JsonObject();
         Optional<Path> aside;
         if (backups.restore().isAside(folder)) {
             aside = backups.restore().takeBack(folder);
+            new ConnectionsKeyFile(options.config().data()).takeBack(folder, aside);
             out.say("The lake is back in the state it had before the "
                     + (PostgresUpgrade.isAside(folder) ? "upgrade." : "restore."));
         } else {
-            Backup backup = backups.find(from);
-            Restored restored = backups.restore(backup);
+            Backup backup = backups.open(from, false, () -> key.ask(options));
+            var text = new RestoreText(options.config(), out);
+            BackupRestore.Restored restored = backups.restore(backup, !withoutFolders);
             aside = restored.aside();
+            List<String> missing = restored.files().missing();
             out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " points in "
-                    + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
-            MemberRestore.sayMissing(restored.missing().size(), out);
+                    + TextFormat.seconds((System.nanoTime() - begun) / 1e9)
+                    + (missing.isEmpty() ? ", with all files." : ", but not all files."));
+            text.sayFiles(restored.files());
+            if (restored.settings().isPresent()) {
+                text.applySettings(restored.settings().get(), aside.isEmpty());
+            }
+            result.put("missingFiles", missing.size()).put("missing", new JsonArray(missing));
         }
         aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
         out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
         out.say("If you disabled, reset or deleted a member after this backup, do that again too.");
         archive.sayStart();
         if (options.json) {
-            System.out.println(new JsonObject()
-                    .put("aside", aside.map(Path::toString).orElse(null))
-                    .encode());
+            System.out.println(
+                    result.put("aside", aside.map(Path::toString).orElse(null)).encode());
         }
     }
 }

@@ -5,12 +5,12 @@ import datapunk.lake.objects.bucket.BucketAccess.Keys;
 import datapunk.lake.objects.bucket.Buckets;
 import datapunk.lake.objects.bucket.Provider;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +30,14 @@ final class BucketSettings {
 
     /** A value, and the setting or variable that has it. */
     private record Value(String name, String text) {
+        <T> T parse(BiFunction<String, String, T> parser) {
+            try {
+                return parser.apply(name, text);
+            } catch (IllegalArgumentException e) {
+                throw invalid(String.valueOf(e.getMessage()));
+            }
+        }
+
         RuntimeException invalid(String message) {
             return name.startsWith("lake.") ? new ConfigException(message) : new InvalidVariableException(message);
         }
@@ -58,10 +66,10 @@ final class BucketSettings {
 
     private Optional<BucketAccess> access() {
         Optional<Keys> keys = keys();
-        Optional<URI> endpoint =
-                value("endpoint", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").map(BucketSettings::endpoint);
-        Optional<String> region =
-                value("region", "AWS_REGION", "AWS_DEFAULT_REGION").map(BucketSettings::region);
+        Optional<URI> endpoint = value("endpoint", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
+                .map(value -> value.parse(BucketAccess::parseEndpoint));
+        Optional<String> region = value("region", "AWS_REGION", "AWS_DEFAULT_REGION")
+                .map(value -> value.parse(BucketAccess::parseRegion));
         Optional<Path> authority = value("ca", "AWS_CA_BUNDLE").map(this::authority);
         return keys.map(found -> new BucketAccess(endpoint, region, found, authority));
     }
@@ -96,35 +104,7 @@ final class BucketSettings {
     }
 
     private static String key(Value value) {
-        if (!value.text().matches("[ -~]+")) {
-            throw value.invalid(value.name() + " contains a control or non-ASCII character. Copy the key again.");
-        }
-        return value.text();
-    }
-
-    private static URI endpoint(Value value) {
-        String message = "Invalid " + value.name()
-                + (value.text().matches("[\\w:/.\\[\\]-]*") ? " \"" + value.text() + "\"" : "")
-                + ". Use the address of the server without credentials or bucket, such as https://s3.example.org:9000.";
-        try {
-            var uri = new URI(value.text());
-            if (!value.text().matches("https?://[^/@?#]+(/[^?#]*)?")
-                    || uri.getHost() == null
-                    || uri.getPort() > 65_535) {
-                throw value.invalid(message);
-            }
-            return uri;
-        } catch (URISyntaxException e) {
-            throw value.invalid(message);
-        }
-    }
-
-    private static String region(Value value) {
-        if (!value.text().matches("[A-Za-z0-9-]{1,63}")) {
-            throw value.invalid(
-                    "Invalid " + value.name() + " \"" + value.text() + "\". Use a region such as eu-central-1.");
-        }
-        return value.text();
+        return value.parse(BucketAccess::parseKey);
     }
 
     private Path authority(Value value) {

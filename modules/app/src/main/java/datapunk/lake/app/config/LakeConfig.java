@@ -1,7 +1,10 @@
 package datapunk.lake.app.config;
 
+import datapunk.lake.backup.BackupBucket;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.write.Retention;
 import datapunk.lake.bus.ResultMemory;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
@@ -123,8 +126,11 @@ public record LakeConfig(
                                 .filter(text -> !BucketUrl.isUrl(text))
                                 .flatMap(_ -> s.path(Setting.BACKUP_FOLDER, data))
                                 .orElse(data.resolve("backups")),
-                        (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
-                        true),
+                        new Retention((int) s.number(Setting.BACKUP_KEEP, 0, 1000), (int)
+                                s.number(Setting.BACKUP_WEEKS, 0, 1000)),
+                        (int) s.number(Setting.BACKUP_VERIFY_DAYS, 0, 3650),
+                        true,
+                        SavedSettings.of(s)),
                 StorageConfig.of(s, data),
                 MonitoringConfig.of(s, data));
     }
@@ -176,17 +182,23 @@ public record LakeConfig(
      * Backups that the lake makes by itself.
      *
      * @param folder where they are, absolute, unless {@link ObjectsConfig#backups} names a bucket
-     * @param keep number of nightly ones that are kept; 0 when none are made
+     * @param verifyDays between two verifications; 0 when none are made
      * @param beforeUpdate whether one is made before a new version changes the schema
+     * @param settings what they keep of the settings
      */
-    public record Backup(Path folder, int keep, boolean beforeUpdate) {}
+    public record Backup(
+            Path folder, Retention retention, int verifyDays, boolean beforeUpdate, SavedSettings settings) {}
 
-    /** Where automatic backups are kept. */
-    public BackupTarget backupTarget() {
+    /** Where backups are kept. */
+    public BackupPlaces backupPlaces() {
         ObjectsConfig objects = storage.objects();
-        return objects.backups()
-                .<BackupTarget>map(objects::backupsAt)
-                .orElseGet(() -> new BackupFolder(backup.folder()));
+        return new BackupPlaces(
+                data,
+                objects.backups()
+                        .<BackupTarget>map(
+                                url -> new BackupBucket(objects.buckets().open(url)))
+                        .orElseGet(() -> new BackupFolder(backup.folder())),
+                objects.buckets());
     }
 
     /** The same configuration without a backup before an update. */
@@ -209,7 +221,7 @@ public record LakeConfig(
                 keepOriginals,
                 maskSecrets,
                 search,
-                new Backup(backup.folder(), backup.keep(), false),
+                new Backup(backup.folder(), backup.retention(), backup.verifyDays(), false, backup.settings()),
                 storage,
                 monitoring);
     }

@@ -1,6 +1,5 @@
 package datapunk.lake.app.config;
 
-import datapunk.lake.backup.BackupBucket;
 import datapunk.lake.objects.FolderStore;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.bucket.BucketUrl;
@@ -48,10 +47,5 @@ public record ObjectsConfig(Buckets buckets, Optional<ObjectStore> originals, Op
                     + "\". Use s3://BUCKET/PREFIX, gs://BUCKET/PREFIX or the absolute path of a shared folder.");
         }
         return new FolderStore(s.path(Setting.ORIGINALS_URL.key(), text, data));
-    }
-
-    /** The backups below a prefix. */
-    public BackupBucket backupsAt(BucketUrl prefix) {
-        return new BackupBucket(buckets.open(prefix), buckets.open(prefix.resolve("originals")));
     }
 }

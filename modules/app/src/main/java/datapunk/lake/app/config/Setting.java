@@ -91,8 +91,12 @@ public enum Setting {
     SEARCH_MODEL("lake.search.model", ""),
     /** Folder or bucket URL of backups; empty for {@code backups} in the data folder. */
     BACKUP_FOLDER("lake.backup.folder", ""),
-    /** Number of nightly backups that are kept; 0 for none. */
-    BACKUP_KEEP("lake.backup.keep", "5"),
+    /** Number of daily backups that are kept; 0 for no nightly backups. */
+    BACKUP_KEEP("lake.backup.keep", "7"),
+    /** Number of weekly backups that are kept before those. */
+    BACKUP_WEEKS("lake.backup.weeks", "4"),
+    /** Days between two verifications; 0 for none. */
+    BACKUP_VERIFY_DAYS("lake.backup.verify.days", "30"),
     /** Folder of the archive for point-in-time recovery; empty for none. */
     RECOVERY_ARCHIVE("lake.recovery.archive", ""),
     /** Number of days that point-in-time recovery reaches back. */

@@ -87,6 +87,11 @@ public final class Settings {
                 .findFirst();
     }
 
+    /** Whether the environment sets a key. */
+    boolean isFromEnvironment(String key) {
+        return sources.getFirst().values().containsKey(key);
+    }
+
     /** All values whose key has this prefix, by key. */
     public Map<String, String> withPrefix(String prefix) {
         Map<String, String> found = new TreeMap<>();

@@ -4,17 +4,30 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.Backup;
-import datapunk.lake.backup.BackupBucket;
 import datapunk.lake.backup.BackupException;
-import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.Inventory;
 import datapunk.lake.backup.LakeRestore;
-import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.Progress;
 import datapunk.lake.backup.account.AccountChoice;
 import datapunk.lake.backup.account.AccountRestore;
+import datapunk.lake.backup.files.ServedFiles;
+import datapunk.lake.backup.files.UnreadableException;
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.place.BackupChoices;
+import datapunk.lake.backup.place.BackupFinder;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.restore.BackupRestore;
+import datapunk.lake.backup.restore.BackupVerifier;
+import datapunk.lake.backup.write.BackupOrder;
+import datapunk.lake.backup.write.BackupWriter;
+import datapunk.lake.bus.backup.BackupApi;
+import datapunk.lake.cluster.setup.Secrets;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.StoreException;
-import datapunk.lake.objects.bucket.BucketUrl;
+import datapunk.lake.objects.originals.FileStores;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.store.audit.BackupEntries;
@@ -22,6 +35,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -31,7 +45,6 @@ import java.util.function.Supplier;
 public final class LakeBackups {
     private final LakeConfig config;
     private final Progress progress;
-    private Optional<BackupBucket.Download> download = Optional.empty();
 
     /** Those of the lake with this configuration. */
     public LakeBackups(LakeConfig config, Progress progress) {
@@ -39,34 +52,71 @@ public final class LakeBackups {
         this.progress = progress;
     }
 
+    /** Where its backups are kept. */
+    public BackupPlaces places() {
+        return config.backupPlaces();
+    }
+
     /** Writes a backup, whether the lake is running or not. */
-    public BackupTarget.Entry write(BackupTarget to) {
-        return withDatabase(lake -> {
-            BackupTarget.Entry written = to.write(lake, Manifest.Reason.REQUEST, progress);
+    public Backup write(BackupOrder order) throws IOException {
+        Backup written = withDatabase(lake -> {
+            Backup backup = new BackupWriter(lake, order, progress).write();
             BackupEntries.add(lake.database());
-            return written;
+            return backup;
+        });
+        places().records().addBackup(written);
+        return written;
+    }
+
+    /** Lists the folders that the lake reads in place. */
+    public List<BackupApi.Folder> listFolders(List<String> excluded) {
+        return withDatabase(lake -> {
+            try {
+                return ServedFiles.listFolders(lake.database(), excluded);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /** Verifies a backup, whether the lake is running or not. The result is recorded if the backup is this lake's. */
+    public BackupVerifier.Result verify(Backup backup) {
+        LakeRestore restore = restore();
+        return orderly(() -> {
+            BackupVerifier.Result result = new BackupVerifier(restore, backup).verify();
+            boolean isOwn = backup.manifest().folderId().equals(restore.folderId())
+                    || backup.entry()
+                            .target()
+                            .location()
+                            .equals(places().preferred().location());
+            if (isOwn && !Thread.interrupted()) {
+                places().records().addVerification(backup, result);
+            }
+            return result;
         });
     }
 
     /** Restores one member while no lake is running. */
-    public AccountRestore.Result restoreAccount(String from, AccountChoice choice) throws IOException {
-        Backup backup = find(from);
-        try (var copy = download.orElse(null)) {
-            return withDatabase(lake -> new AccountRestore(
-                            new LakeRestore(config.data(), lake.folderId(), progress), lake, config.backupTarget())
-                    .restore(backup, choice));
+    public AccountRestore.Result restoreAccount(Backup backup, AccountChoice choice) {
+        return withDatabase(
+                lake -> new AccountRestore(new LakeRestore(config.data(), lake.folderId(), progress), lake, places())
+                        .restore(backup, choice));
+    }
+
+    /** Fails unless the data folder has a lake. */
+    public void requireLake() {
+        LakeRestore.settle(config.data());
+        if (!Files.exists(config.data())
+                || (config.databaseUrl().isEmpty()
+                        && !Files.exists(PrivatePostgres.folderOf(config.data().resolve("postgres"))))) {
+            throw new BackupException(
+                    "No lake found in " + config.data() + ". If it is elsewhere, set LAKE_DATA to its folder.");
         }
     }
 
     /** Works on the lake's database, which is started for that time if it is managed and not running. */
     private <T> T withDatabase(Function<BackedUpLake, T> work) {
-        LakeRestore.settle(config.data());
-        Path home = config.data().resolve("postgres");
-        if (!Files.exists(config.data())
-                || config.databaseUrl().isEmpty() && !Files.exists(PrivatePostgres.folderOf(home))) {
-            throw new BackupException(
-                    "No lake found in " + config.data() + ". If it is elsewhere, set LAKE_DATA to its folder.");
-        }
+        requireLake();
         openLog();
 
         if (config.databaseUrl().isPresent()) {
@@ -108,58 +158,70 @@ public final class LakeBackups {
                 config.data(),
                 DataFolderId.of(config.data()),
                 version,
-                config.storage().objects().originals());
+                stores(config),
+                connectionsKey(config),
+                config.backup().settings().text());
     }
 
-    /** The backup with this name, path or URL. One in a bucket is downloaded, and the copy is deleted by the restore. */
-    public Backup find(String from) throws IOException {
+    /** Where the lake with this configuration keeps and finds files. */
+    static FileStores stores(LakeConfig config) {
         ObjectsConfig objects = config.storage().objects();
+        return new FileStores(
+                new OriginalStore(config.data().resolve("uploads"), objects.originals()),
+                objects.buckets(),
+                config.data().resolve("tmp"));
+    }
+
+    /** The file with the key for its connections and second factors. */
+    static Path connectionsKey(LakeConfig config) {
+        return config.storage()
+                .cluster()
+                .map(folder -> Secrets.in(folder).findSharedSecret())
+                .orElse(config.data().resolve(Inventory.CONNECTIONS_KEY));
+    }
+
+    /**
+     * Opens the backup with this name, path or URL.
+     *
+     * @param takesNewest whether a destination with several backups means its newest
+     * @param typed asked only if the backup needs a key that the data folder does not have
+     */
+    public Backup open(String from, boolean takesNewest, Supplier<RecoveryKey> typed) throws IOException {
+        BackupTarget.Entry entry = new BackupFinder(places()).find(from, takesNewest);
         try {
-            if (BucketUrl.isUrl(from)) {
-                BucketUrl url = url(from);
-                BackupBucket above = objects.backupsAt(url.parent());
-                BackupBucket below = objects.backupsAt(url);
-                return !url.trimmed().key().isEmpty() && above.has(url.name())
-                        ? download(above, url.name())
-                        : download(below, below.only());
-            }
-            if (config.backupTarget() instanceof BackupBucket bucket
-                    && !Files.exists(Path.of(from))
-                    && bucket.has(from)) {
-                return download(bucket, from);
-            }
+            return Backup.open(
+                    entry,
+                    () -> places().keys()
+                            .find()
+                            .filter(own -> entry.opensWith(Optional.of(own)))
+                            .orElseGet(typed));
+        } catch (UnreadableException e) {
+            throw new BackupException(
+                    e.getMessage() + ". Choose another backup from: " + CommandName.with("backup --list"), e);
         } catch (StoreException e) {
             throw new BackupException(e.getMessage(), e);
         }
-        return new BackupFolder(config.backup().folder()).find(from);
     }
 
-    /** Reads a bucket URL. @throws BackupException when it is invalid */
-    private static BucketUrl url(String text) {
-        try {
-            return BucketUrl.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new BackupException(String.valueOf(e.getMessage()), e);
+    /**
+     * Restores a backup while no lake is running. The lake takes over its exclusions and, if the user had to type it, its
+     * recovery key. It does not take over the second place, because two lakes would delete each other's backups there.
+     */
+    public BackupRestore.Restored restore(Backup backup, boolean withFolders) {
+        var restore = new BackupRestore(restore(), stores(config), backup);
+        BackupRestore.Restored restored = orderly(() -> config.databaseUrl()
+                .map(url -> restore.intoDatabase(DatabaseAddress.parse(url), withFolders))
+                .orElseGet(() -> restore.intoOwnServer(withFolders)));
+        KeyFile keys = places().keys();
+        backup.protection()
+                .key()
+                .filter(key -> !keys.find().equals(Optional.of(key)))
+                .ifPresent(keys::adopt);
+        List<String> excluded = backup.inventory().folders().excluded();
+        if (restored.aside().isEmpty() && !excluded.isEmpty()) {
+            BackupChoices.update(config.data(), choices -> choices.exclude(excluded, true));
         }
-    }
-
-    private Backup download(BackupBucket bucket, String name) throws IOException {
-        download = Optional.of(bucket.download(name, config.data().resolve("tmp"), progress));
-        return download.get().backup();
-    }
-
-    /** Restores a backup while no lake is running. */
-    public LakeRestore.Restored restore(Backup backup) {
-        LakeRestore restore = restore();
-        return orderly(() -> {
-            try (var copy = download.orElse(null)) {
-                return config.databaseUrl()
-                        .map(url -> restore.intoDatabase(backup, DatabaseAddress.parse(url)))
-                        .orElseGet(() -> restore.intoOwnServer(backup));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return restored;
     }
 
     private void openLog() {

@@ -105,12 +105,12 @@ public final class ManagedPostgres {
     }
 
     private String describeLatestBackup() {
-        BackupTarget target = config.backupTarget();
+        BackupTarget target = config.backupPlaces().preferred();
         try {
             return target.entries().stream()
                     .findFirst()
                     .map(backup -> "The latest backup is "
-                            + describeAge(backup.manifest().made())
+                            + describeAge(backup.cover().made())
                             + " old. To continue from it with a newer PostgreSQL instead, without the later changes, run: "
                             + CommandName.with("restore " + backup.location()))
                     .orElse("There is no backup in " + target.location() + ".");

@@ -8,16 +8,15 @@ import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.app.monitoring.MonitoringModules;
 import datapunk.lake.app.net.SystemResolver;
 import datapunk.lake.backup.BackedUpLake;
-import datapunk.lake.backup.BackupConfig;
-import datapunk.lake.backup.BackupModule;
 import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.dump.DumpCheck;
+import datapunk.lake.backup.night.BackupConfig;
+import datapunk.lake.backup.night.BackupModule;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
-import datapunk.lake.cluster.setup.Secrets;
 import datapunk.lake.connections.ConnectionsConfig;
 import datapunk.lake.connections.ConnectionsModule;
 import datapunk.lake.edge.Certificate;
@@ -187,8 +186,7 @@ public final class RunningLake implements AutoCloseable {
     private static List<LakeModule> modules(
             LakeConfig config, Backends backends, CacheConfig cache, Vertx vertx, Bus bus, WebModule web) {
         ObjectsConfig objects = config.storage().objects();
-        var stores = new FileStores(
-                storage(config).originals(), objects.buckets(), config.data().resolve("tmp"));
+        FileStores stores = LakeBackups.stores(config);
         // Without Redis, PostgreSQL notifies the other processes of this lake of commits.
         var store = new StoreConfig(
                 backends.databaseUrl(),
@@ -196,10 +194,7 @@ public final class RunningLake implements AutoCloseable {
                 backends.redisUrl().isEmpty(),
                 new StoreConfig.LocalFiles(
                         DataFolderId.of(config.data()), objects.originals().isPresent()));
-        Path keyFile = config.storage()
-                .cluster()
-                .map(folder -> Secrets.in(folder).findSharedSecret())
-                .orElse(config.data().resolve("connections.key"));
+        Path keyFile = LakeBackups.connectionsKey(config);
         return List.of(
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
@@ -247,7 +242,11 @@ public final class RunningLake implements AutoCloseable {
                 vertx,
                 bus,
                 lake,
-                BackupConfig.of(config.backupTarget(), config.backup().keep(), DataFolderId.created(lake.data())));
+                BackupConfig.of(
+                        config.backupPlaces(),
+                        config.backup().retention(),
+                        config.backup().verifyDays(),
+                        DataFolderId.created(lake.data())));
     }
 
     /** Returns the owner's access token if this start has created the account. */

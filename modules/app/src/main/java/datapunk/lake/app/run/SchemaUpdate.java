@@ -2,9 +2,14 @@ package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
-import datapunk.lake.backup.BackupTarget;
-import datapunk.lake.backup.Manifest;
+import datapunk.lake.backup.Reason;
+import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.write.BackupOrder;
+import datapunk.lake.backup.write.BackupWriter;
+import datapunk.lake.backup.write.Pruning;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.StartupWindow;
 import datapunk.lake.model.program.CommandName;
@@ -18,11 +23,16 @@ import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** Brings the database to the schema of this version. If it holds data of an earlier one, it is backed up first. */
 final class SchemaUpdate {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+
+    /** The schema of the last release whose backups were not encrypted. */
+    private static final int LAST_UNENCRYPTED_SCHEMA = 107;
 
     private SchemaUpdate() {}
 
@@ -49,9 +59,8 @@ final class SchemaUpdate {
     private static void update(LakeConfig config, BackedUpLake lake, StepPrinter steps) {
         var database = new Database(lake.database());
         Schema.prepare(database, () -> {
-            if (config.backup().beforeUpdate() && needsBackup(database, config.backupTarget())) {
-                steps.print("  backing up before this update …");
-                steps.run("backup before this update", () -> write(config, lake));
+            if (config.backup().beforeUpdate()) {
+                backUp(config, lake, steps);
             }
             steps.print("  updating the database …");
         });
@@ -69,20 +78,28 @@ final class SchemaUpdate {
         }
     }
 
-    /** Whether there is data that the last backup does not have. */
-    private static boolean needsBackup(Database database, BackupTarget folder) throws SQLException {
-        try (Connection connection = database.open()) {
-            LakeContents contents = LakeContents.read(connection);
-            return !contents.isEmpty() && !folder.lastHolds(contents);
+    /** Makes a backup if there is data that the last one does not have. */
+    private static void backUp(LakeConfig config, BackedUpLake lake, StepPrinter steps) throws SQLException {
+        LakeContents contents;
+        try (Connection connection = new Database(lake.database()).open()) {
+            contents = LakeContents.read(connection);
         }
-    }
-
-    private static Manifest.Reason write(LakeConfig config, BackedUpLake lake) {
-        BackupTarget folder = config.backupTarget();
+        if (contents.isEmpty()) {
+            return;
+        }
         try {
-            folder.write(lake, Manifest.Reason.UPDATE, (step, bytes) -> {});
-            folder.deleteOld(config.backup().keep());
-            return Manifest.Reason.UPDATE;
+            BackupPlaces places = config.backupPlaces();
+            BackupOrder order = places.orderBeforeChange(
+                    Reason.UPDATE, contents.migrations().size() <= LAST_UNENCRYPTED_SCHEMA);
+            Optional<RecoveryKey> key = places.keys().find();
+            List<Backup> last =
+                    Backup.openAll(order.target().entries().stream().limit(1).toList(), key);
+            if (last.isEmpty() || !order.isMetBy(last.getFirst(), lake, contents)) {
+                steps.print("  backing up before this update …");
+                steps.run("backup before this update", () -> new BackupWriter(lake, order, (_, _) -> {}).write());
+                new Pruning(order.target(), lake.data(), key)
+                        .deleteOld(config.backup().retention(), List.of());
+            }
         } catch (BackupException | ServerException | FaultException | IOException e) {
             throw new BackupException(
                     "This version changes the database schema, and the backup before the update failed. "

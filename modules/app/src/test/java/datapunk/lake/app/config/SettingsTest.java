@@ -100,7 +100,7 @@ class SettingsTest {
         LakeConfig config = read(
                 (mark ? "\ufeff" : "") + "# My settings⏎lake.backup.keep=3⏎lake.backup.folder=Bücher⏎",
                 Charset.forName(charset));
-        assertEquals(3, config.backup().keep());
+        assertEquals(3, config.backup().retention().days());
         assertTrue(config.backup().folder().toString().endsWith("cher"));
     }
 

@@ -3,9 +3,16 @@ package datapunk.lake.backup.account;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
-import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.LakeRestore;
-import datapunk.lake.backup.Manifest;
+import datapunk.lake.backup.Reason;
+import datapunk.lake.backup.files.FileList;
+import datapunk.lake.backup.files.ListedFile;
+import datapunk.lake.backup.files.PlacedFile;
+import datapunk.lake.backup.files.UnreadableException;
+import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.restore.BackupRestore;
+import datapunk.lake.backup.restore.KeptSources;
+import datapunk.lake.backup.write.BackupWriter;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.Scratch;
@@ -20,10 +27,16 @@ import datapunk.lake.store.transfer.AccountReader;
 import datapunk.lake.store.transfer.AccountWriter;
 import datapunk.lake.store.transfer.RestoredAccount;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.logging.Logger;
@@ -42,7 +55,7 @@ public final class AccountRestore {
      * What was restored.
      *
      * @param previous the location of a backup with the data that was replaced; empty if the lake lacked the member
-     * @param missing the keys of originals that are missing or damaged in the backup
+     * @param missing the names of files that are missing or damaged in the backup
      */
     public record Result(AccountEntry account, long points, Optional<String> previous, List<String> missing) {
         public Result {
@@ -52,15 +65,15 @@ public final class AccountRestore {
 
     private final LakeRestore restore;
     private final BackedUpLake lake;
-    private final BackupTarget backups;
+    private final BackupPlaces backups;
     private final OriginalStore store;
 
     /** Restores into this lake, after backing it up to {@code backups} if it still has the member. */
-    public AccountRestore(LakeRestore restore, BackedUpLake lake, BackupTarget backups) {
+    public AccountRestore(LakeRestore restore, BackedUpLake lake, BackupPlaces backups) {
         this.restore = restore;
         this.lake = lake;
         this.backups = backups;
-        this.store = new OriginalStore(lake.data().resolve("uploads"), lake.sharedOriginals());
+        this.store = lake.stores().originals();
     }
 
     /** Restores a member. A failure or a kill leaves the member as before. */
@@ -75,7 +88,7 @@ public final class AccountRestore {
         } catch (SQLException e) {
             throw database.explain(e);
         }
-        return restore.withTemporaryDatabase(backup, temporary -> {
+        return new BackupRestore(restore, lake.stores(), backup).withTemporaryDatabase(temporary -> {
             try (Connection source = temporary.open();
                     Connection target = database.openChecked()) {
                 return replace(backup, choice, source, target);
@@ -117,13 +130,15 @@ public final class AccountRestore {
         var rows = new RestoredAccount(source, target, account.owner(), exists);
         rows.prepareBackup(account.name());
         long points = rows.countPoints();
+        Map<String, ListedFile> files = adoptFiles(backup, account.owner(), source);
         source.commit();
 
         Map<String, Long> present = store.listOf(account.owner());
-        Map<String, Long> wanted = filter(backup.manifest().originals(), account.owner());
+        Map<String, Long> wanted = new TreeMap<>();
+        files.forEach((key, file) -> wanted.put(key, file.bytes()));
         wanted.entrySet().removeAll(present.entrySet());
         requireSpace(wanted);
-        String place = new Places(lake.folderId(), lake.sharedOriginals().isPresent()).store();
+        String place = new Places(lake.folderId(), store.shared().isPresent()).store();
         rows.releaseOriginals(place, wanted.keySet()); // so that a kill leaves none of them for long
         target.commit();
 
@@ -131,20 +146,60 @@ public final class AccountRestore {
             restore.progress().at("copying the account", 0);
             var originals = new StoreTarget(store, scratch.path().resolve("original"));
             AccountReader.Loaded loaded = CopyPipe.copy(
-                    out -> new AccountWriter(source, account.owner()).write(wanted.keySet(), backup::openOriginal, out),
+                    out -> new AccountWriter(source, account.owner())
+                            .write(
+                                    wanted.keySet(),
+                                    key -> open(backup, Objects.requireNonNull(files.get(key)), scratch),
+                                    out),
                     new AccountReader(target, originals, rows.keptTables()),
                     restore.progress());
             rows.settle();
             rows.releaseOriginals(place, present.keySet());
             target.commit();
             LOG.info(() -> "event=account-restored account=" + account.owner().shard() + " rows=" + loaded.rows());
-            return new Result(account, points, previous, loaded.missing());
+            return new Result(
+                    account,
+                    points,
+                    previous,
+                    loaded.missing().stream()
+                            .map(key -> Objects.requireNonNull(files.get(key)).describe())
+                            .toList());
         }
+    }
+
+    /** The files that the member needs in the lake's store, by key. Those from folders that are gone are among them. */
+    private Map<String, ListedFile> adoptFiles(Backup backup, Owner owner, Connection source)
+            throws IOException, SQLException {
+        Map<String, ListedFile> files = new TreeMap<>();
+        try (FileList list = backup.listFiles();
+                var sources = new KeptSources(source)) {
+            list.forEach(file -> {
+                if (OriginalKey.isKey(file.key())
+                        && OriginalKey.owner(file.key()).equals(owner)
+                        && !PlacedFile.isPresent(file, lake.stores().buckets())) {
+                    files.put(file.key(), file);
+                    sources.add(file);
+                }
+            });
+        }
+        return files;
+    }
+
+    /** A file is checked before it is sent, so that a damaged one counts as missing and the others are still restored. */
+    private static Optional<InputStream> open(Backup backup, ListedFile file, Scratch scratch) throws IOException {
+        Path checked = scratch.path().resolve("checked");
+        try (OutputStream out = Files.newOutputStream(checked)) {
+            backup.copyShared(file, out, _ -> {});
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+        return Optional.of(Files.newInputStream(checked, StandardOpenOption.DELETE_ON_CLOSE));
     }
 
     private String backUp() {
         try {
-            return backups.write(lake, Manifest.Reason.REQUEST, restore.progress())
+            return new BackupWriter(lake, backups.orderBeforeChange(Reason.REQUEST, false), restore.progress())
+                    .write()
                     .location();
         } catch (BackupException e) {
             throw new BackupException(
@@ -158,13 +213,5 @@ public final class AccountRestore {
         var sizes = originals.values().stream().mapToLong(Long::longValue);
         restore.requireSpace(
                 lake.data(), store.shared().isPresent() ? sizes.max().orElse(0) : sizes.sum());
-    }
-
-    private static Map<String, Long> filter(Map<String, Long> originals, Owner owner) {
-        Map<String, Long> own = new TreeMap<>(originals);
-        own.keySet()
-                .removeIf(key ->
-                        !OriginalKey.isKey(key) || !OriginalKey.owner(key).equals(owner));
-        return own;
     }
 }

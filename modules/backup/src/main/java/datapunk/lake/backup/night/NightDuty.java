@@ -15,10 +15,16 @@ public final class NightDuty implements AutoCloseable {
     private static final long LOCK = 0x6c616b65626b7570L;
 
     private final Database database;
+    private final long lock;
     private @Nullable Connection session;
 
-    /** The duty of the lake in this database. */
-    public NightDuty(DatabaseAddress database) {
+    /**
+     * The duty of the lake in this database.
+     *
+     * @param isSecondPlace whether it is for a second place, which only some of the lake's machines may have
+     */
+    public NightDuty(DatabaseAddress database, boolean isSecondPlace) {
+        this.lock = isSecondPlace ? LOCK + 1 : LOCK;
         this.database = new Database(database);
     }
 
@@ -34,7 +40,7 @@ public final class NightDuty implements AutoCloseable {
         try {
             fresh.setAutoCommit(true);
             try (var statement = fresh.createStatement();
-                    var rows = statement.executeQuery("select pg_try_advisory_lock(" + LOCK + ")")) {
+                    var rows = statement.executeQuery("select pg_try_advisory_lock(" + lock + ")")) {
                 taken = rows.next() && rows.getBoolean(1);
             }
         } finally {

@@ -23,6 +23,11 @@ public final class RecoveryKeyOption {
                     + " standard input.")
     private @Nullable Path file;
 
+    /** Whether a file was named. */
+    boolean isGiven() {
+        return file != null;
+    }
+
     /** Reads the key from the file, the terminal or standard input. */
     public RecoveryKey ask(GlobalOptions options) {
         List<String> lines = file == null ? List.of(options.readSecret("Recovery key: ")) : read(file);

@@ -1,9 +1,11 @@
 package datapunk.lake.app.cli.recovery;
 
+import datapunk.lake.app.cli.backup.RestoreText;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
+import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.account.AccountChoice;
 import datapunk.lake.backup.account.AccountRestore;
 import datapunk.lake.model.account.AccountName;
@@ -27,24 +29,16 @@ public final class MemberRestore {
                         + AccountName.MAX_LENGTH + " characters, with no invisible characters or double spaces."));
     }
 
-    /** Says how many uploaded files a restore lacks, if any. */
-    public static void sayMissing(int files, Terminal out) {
-        if (files > 0) {
-            out.say(TextFormat.number(files, "uploaded file")
-                    + " could not be restored (missing or damaged in the backup). The imported records are intact,"
-                    + " but cannot be re-read.");
-        }
-    }
-
     /** Restores the member from a backup, prints what happened, and returns it as JSON. */
-    public JsonObject run(String from, LakeBackups backups, Terminal out) throws IOException {
+    public JsonObject run(Backup backup, LakeBackups backups, RestoreText text) throws IOException {
+        Terminal out = text.out();
         long begun = System.nanoTime();
-        AccountRestore.Result result = backups.restoreAccount(from, choice);
+        AccountRestore.Result result = backups.restoreAccount(backup, choice);
         String name = result.account().name();
         String word = CommandName.quoted(name);
         out.say("Restored " + name + " with " + TextFormat.number(result.points(), "point") + " in "
                 + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ". The other accounts are unchanged.");
-        sayMissing(result.missing().size(), out);
+        text.sayMissing(result.missing());
         if (result.previous().isPresent()) {
             out.say("The member's sign-ins, keys, devices and webhooks stay as they were.");
             // Not CommandName.with, which would add the name that the member had in the older backup.

@@ -1,0 +1,81 @@
+package datapunk.lake.backup.night;
+
+import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.restore.ScratchServer;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.backup.BackupApi;
+import datapunk.lake.bus.monitor.MonitorApi;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.UncheckedIOException;
+import java.util.concurrent.Callable;
+
+/** Makes and verifies backups while the lake runs, reports on them, and answers the Settings page. */
+public final class BackupModule implements LakeModule {
+    private final Vertx vertx;
+    private final Bus bus;
+    private final BackupCalls calls;
+    private final Thread thread;
+
+    /** The backups of this lake. */
+    public BackupModule(Vertx vertx, Bus bus, BackedUpLake lake, BackupConfig config) {
+        this.vertx = vertx;
+        this.bus = bus;
+        var nightly = new NightlyBackups(lake, config, report -> {
+            var unused = bus.ask(MonitorApi.REPORT, report);
+        });
+        this.calls = new BackupCalls(lake, config.places(), nightly);
+        // A verification starts a server, which needs a platform thread.
+        this.thread = Thread.ofPlatform().daemon().name("lake-backup").unstarted(nightly);
+    }
+
+    @Override
+    public String name() {
+        return "backup";
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(BackupApi.READ_STATUS, _ -> run(calls.nightly()::status));
+        bus.answer(BackupApi.LIST_DISKS, _ -> run(calls::listDisks));
+        bus.answer(BackupApi.LIST_FOLDERS, _ -> run(calls::listFolders));
+        bus.answer(BackupApi.CHOOSE_DISK, disk -> run(() -> calls.chooseDisk(disk)));
+        bus.answer(BackupApi.CHOOSE_BUCKET, bucket -> run(() -> calls.chooseBucket(bucket)));
+        bus.answer(BackupApi.DECLINE, _ -> run(calls::decline));
+        bus.answer(BackupApi.SHOW_KEY, _ -> run(calls::showKey));
+        bus.answer(BackupApi.CONFIRM_KEY, key -> run(() -> calls.confirmKey(key)));
+        bus.answer(BackupApi.EXCLUDE, exclusion -> run(() -> calls.exclude(exclusion)));
+        bus.answer(BackupApi.START, start -> run(() -> calls.start(start)));
+        return run(() -> {
+            ScratchServer.removeLeftover(calls.lake().data());
+            thread.start();
+            return thread;
+        });
+    }
+
+    private <T> Future<T> run(Callable<T> work) {
+        return vertx.executeBlocking(
+                () -> {
+                    try {
+                        return work.call();
+                    } catch (BackupException | UncheckedIOException e) {
+                        throw Fault.outside("backup-unavailable", String.valueOf(e.getMessage()))
+                                .exception();
+                    }
+                },
+                false);
+    }
+
+    /** Breaks off a backup that is being written. The next one uses the files that it has copied. */
+    @Override
+    public Future<?> stop() {
+        thread.interrupt();
+        return run(() -> {
+            thread.join();
+            return thread;
+        });
+    }
+}

@@ -1,0 +1,303 @@
+package datapunk.lake.backup.write;
+
+import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.backup.Backup;
+import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.BackupTarget.Entry;
+import datapunk.lake.backup.Cover;
+import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.FreeSpace;
+import datapunk.lake.backup.Inventory;
+import datapunk.lake.backup.Manifest;
+import datapunk.lake.backup.Manifest.BackupFile;
+import datapunk.lake.backup.Progress;
+import datapunk.lake.backup.dump.DumpScope;
+import datapunk.lake.backup.dump.PostgresClient;
+import datapunk.lake.backup.files.FileList;
+import datapunk.lake.backup.files.ServedFiles;
+import datapunk.lake.backup.files.Transfer;
+import datapunk.lake.backup.files.UnreadableException;
+import datapunk.lake.backup.key.Protection;
+import datapunk.lake.bus.backup.BackupStatus.Step;
+import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.program.BuildCommit;
+import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.Scratch;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.schema.LakeContents;
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Logger;
+
+/** Writes a backup of a lake, which may be running. The database is written as one moment saw it; imports go on meanwhile. */
+public final class BackupWriter {
+    private static final Logger LOG = Logger.getLogger(BackupWriter.class.getName());
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
+
+    /** A backup has 45% of the size of the database, measured with three million points. */
+    private static final double SHARE = 0.6;
+
+    /** How long a backup waits for files to be located, before it is made without them. */
+    private static final Duration LOCATING = Duration.ofMinutes(30);
+
+    private static final long POLL_MILLIS = 250;
+
+    private final BackedUpLake lake;
+    private final BackupOrder order;
+    private final Progress progress;
+    private final Protection protection;
+
+    /** The database as it was dumped. */
+    private record Snapshot(int postgres, LakeContents contents, long bytes) {}
+
+    /** Writes this backup. */
+    public BackupWriter(BackedUpLake lake, BackupOrder order, Progress progress) {
+        this.lake = lake;
+        this.order = order;
+        this.progress = progress;
+        this.protection = order.protection();
+    }
+
+    /**
+     * Writes the backup. After a failure, none appears, and the next attempt uses the files that were already copied.
+     *
+     * @throws NoSpaceException when a disk has no room for it
+     * @throws BackupException when the target cannot be written
+     */
+    public Backup write() {
+        BackupTarget target = order.target();
+        requireApart(target);
+        try (var session = target.open(lake.data());
+                var scratch = Scratch.create(lake.data().resolve("tmp"), 0, "a backup")) {
+            awaitLocatedFiles();
+            var cover =
+                    new Cover(Instant.now(), order.reason(), lake.version(), BuildCommit.read(), protection.keyId());
+            String name = findUnusedName(target.names(), cover.made());
+            Path staged = session.stage(name);
+            Manifest manifest = fill(staged, scratch.path(), cover);
+            var sent = new AtomicLong();
+            session.publish(
+                    staged,
+                    name,
+                    bytes -> progress.at(Step.DATABASE, "uploading the database", sent.addAndGet(bytes), 0));
+            LOG.info(() -> "event=backup-written reason=" + order.reason() + " bytes=" + manifest.bytes() + " missing="
+                    + manifest.inventory().gaps().files());
+            return new Backup(new Entry(target, name, cover), manifest, protection);
+        } catch (IOException e) {
+            throw explain(e);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e);
+        }
+    }
+
+    /** The files of a folder are located after its import has ended, and a backup that follows at once must have them. */
+    private void awaitLocatedFiles() throws IOException, SQLException {
+        if (!order.readsFolders()) {
+            return;
+        }
+        try (Connection connection = new Database(lake.database()).openChecked()) {
+            connection.setAutoCommit(true);
+            var files = new ServedFiles(connection);
+            Instant limit = Instant.now().plus(LOCATING);
+            while (files.countUnlocated(order.excluded()) > 0
+                    && files.isLakeRunning()
+                    && Instant.now().isBefore(limit)) {
+                progress.at(Step.WAITING, "waiting for the files of an import to be located", 0, 0);
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    private BackupException explain(IOException failure) {
+        String cause = failure instanceof StoreException
+                ? failure.getMessage()
+                : order.target()
+                        .problem(lake.data())
+                        .orElse(failure.getMessage() + ". Check whether the disk is full, read-only or unplugged.");
+        return new BackupException(
+                "Cannot write the backup to " + order.target().location() + ": " + cause
+                        + " Earlier backups are unchanged.",
+                failure);
+    }
+
+    /** Refuses a target that would hold the lake's own originals, because old backups take theirs with them. */
+    private void requireApart(BackupTarget target) {
+        Optional<String> own = lake.stores().originals().shared().map(ObjectStore::location);
+        if (own.equals(Optional.of(target.location() + "/originals"))) {
+            throw new BackupException("Cannot back up to " + target.location() + ": its folder \"originals\" is"
+                    + " lake.originals.url. Use another location, such as " + target.location() + "/backups.");
+        }
+    }
+
+    /** Two backups can have the same time: within a second, or when the clocks go back. */
+    static String findUnusedName(Set<String> names, Instant made) {
+        String first =
+                BackupTarget.PREFIX + TIME.withZone(ZoneId.systemDefault()).format(made);
+        String name = first;
+        for (int number = 2; names.contains(name); number++) {
+            name = first + "-" + number;
+        }
+        return name;
+    }
+
+    private Manifest fill(Path staged, Path scratch, Cover cover) throws IOException, SQLException {
+        var files = new FileSection(lake, order, scratch);
+        var shared = new SharedFiles(order.target().store(), protection);
+        Path dump = (protection.isEncrypted() ? scratch : staged).resolve(Backup.DATABASE);
+        Snapshot snapshot = dump(dump, files, shared, staged);
+        Map<String, BackupFile> dumpFiles = storeDump(dump, staged);
+
+        Map<String, BackupFile> extras = new TreeMap<>();
+        Path list = scratch.resolve(Inventory.LIST);
+        saveFiles(files, shared, staged, list);
+        extras.put(Inventory.LIST, store(() -> Files.newInputStream(list), staged, Inventory.LIST));
+        for (var extra : order.readExtras(lake).entrySet()) {
+            extras.put(extra.getKey(), storeText(extra.getValue(), staged, extra.getKey()));
+        }
+
+        Inventory inventory;
+        try (Connection connection = new Database(lake.database()).openChecked()) {
+            inventory = files.summarise(new ServedFiles(connection), extras);
+        }
+        var manifest = new Manifest(
+                cover,
+                snapshot.postgres(),
+                lake.folderId(),
+                snapshot.contents(),
+                snapshot.bytes(),
+                dumpFiles,
+                inventory);
+        JsonObject json = manifest.json();
+        if (protection.isEncrypted()) {
+            Files.writeString(staged.resolve(Manifest.NAME), cover.json().encodePrettily());
+        } else {
+            json.put(Manifest.ORIGINALS, files.originals());
+        }
+        storeText(json.encodePrettily(), staged, Manifest.NAME);
+        return manifest;
+    }
+
+    /** Dumps the database, and notes the files that the same snapshot needs. */
+    private Snapshot dump(Path folder, FileSection files, SharedFiles shared, Path staged)
+            throws IOException, SQLException {
+        try (Connection connection = new Database(lake.database()).openChecked()) {
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            connection.setReadOnly(true);
+            LakeContents contents = LakeContents.read(connection);
+            long bytes = Long.parseLong(value(connection, "select pg_database_size(current_database())"));
+            DumpScope scope = DumpScope.find(connection)
+                    .orElseThrow(() -> new BackupException("There is no lake in " + lake.database()
+                            + " yet. Start it once with: " + CommandName.with("up")));
+            files.note(new ServedFiles(connection));
+            long newBytes = order.target() instanceof BackupFolder ? files.countNewBytes(shared) : 0;
+            FreeSpace.of(DurableFiles.folder(staged), lake.data())
+                    .require((long) (bytes * SHARE) + newBytes, "a backup");
+            FreeSpace space = FreeSpace.of(DurableFiles.folder(DurableFiles.folder(folder)), lake.data());
+            space.require((long) (bytes * SHARE), "a backup");
+            PostgresClient.of(connection, lake.database(), 0)
+                    .dump(folder, scope, value(connection, "select pg_export_snapshot()"), () -> {
+                        space.look();
+                        progress.at(Step.DATABASE, "dumping the database", DurableFiles.size(folder), 0);
+                    });
+            return new Snapshot(connection.getMetaData().getDatabaseMajorVersion(), contents, bytes);
+        }
+    }
+
+    private static String value(Connection connection, String query) throws SQLException {
+        try (var statement = connection.createStatement();
+                var rows = statement.executeQuery(query)) {
+            rows.next();
+            return rows.getString(1);
+        }
+    }
+
+    /** Encrypts the dump into the backup, or only hashes it if it is there already. */
+    private Map<String, BackupFile> storeDump(Path dump, Path staged) throws IOException {
+        Files.createDirectories(staged.resolve(Backup.DATABASE));
+        Map<String, BackupFile> stored = new TreeMap<>();
+        try (var parts = Files.newDirectoryStream(dump)) {
+            for (Path part : parts) {
+                String name = Backup.DATABASE + "/" + part.getFileName();
+                if (protection.isEncrypted()) {
+                    stored.put(name, store(() -> Files.newInputStream(part), staged, name));
+                    Files.delete(part);
+                } else {
+                    stored.put(
+                            name,
+                            new BackupFile(
+                                    Files.size(part), new Sha256().add(part).hex()));
+                }
+            }
+        }
+        return stored;
+    }
+
+    private void saveFiles(FileSection files, SharedFiles shared, Path staged, Path list) throws IOException {
+        FreeSpace space = FreeSpace.of(DurableFiles.folder(staged), lake.data());
+        progress.at(Step.FILES, "copying files", 0, files.totalBytes());
+        try (FileList earlier = listEarlier();
+                Writer out = Files.newBufferedWriter(list)) {
+            files.save(shared, earlier, staged, out, () -> {
+                space.look();
+                progress.at(Step.FILES, "copying files", files.doneBytes(), files.totalBytes());
+            });
+        }
+    }
+
+    /** The list of the newest sound backup that has files from folders. Nightly ones in the data folder use none. */
+    private FileList listEarlier() throws IOException {
+        boolean usesFolders = order.readsFolders() || protection.isEncrypted();
+        for (Entry entry : usesFolders ? order.target().entries() : List.<Entry>of()) {
+            try {
+                if (entry.cover().keyId().equals(protection.keyId())) {
+                    Backup backup = Backup.open(entry, protection.key()::orElseThrow);
+                    if (backup.inventory().inPlace().files() > 0) {
+                        return backup.listFiles();
+                    }
+                }
+            } catch (UnreadableException e) {
+                LOG.warning(() -> "event=backup-damaged why=\"" + e.getMessage() + "\"");
+            }
+        }
+        return FileList.of(List.of());
+    }
+
+    private BackupFile storeText(String text, Path staged, String name) throws IOException {
+        return store(() -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), staged, name);
+    }
+
+    private BackupFile store(Transfer.Source source, Path staged, String name) throws IOException {
+        try (OutputStream out = protection.create(staged.resolve(protection.name(name)))) {
+            Transfer.Copied copied = Transfer.copy(source, out, _ -> {});
+            return new BackupFile(copied.bytes(), copied.sha256());
+        }
+    }
+}
