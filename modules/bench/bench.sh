@@ -8,6 +8,7 @@ case ${1:-} in
   sync) [ -x /usr/lib/dovecot/imap ] || want dovecot-imapd ;;
   documents) have pdftotext || want poppler-utils ;;
   mail) have notmuch || want notmuch ;;
+  backup) have restic || want restic ;;
 esac
 use_build_tools
 case ${1:-} in web | warming | heavy) sh "$home/webroot/build.sh" packages ;; esac

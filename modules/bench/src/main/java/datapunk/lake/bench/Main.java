@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
             ShareBench.class,
             ShardsBench.class,
             ExportBench.class,
+            BackupBench.class,
             MediaBench.class,
             DocumentsBench.class,
             NotesBench.class,
