@@ -294,9 +294,9 @@ class FileIdentityIT {
     void aFileThatWasOverwrittenIsServedOnlyAsItsNewDocument() throws Exception {
         lake.switchTo(lake.localKey());
         Path file = Files.write(folder.resolve("statement.txt"), FIRST);
-        lake.load(file);
+        lake.loadInPlace(file);
         String old = assertServed(FIRST).get(hash(FIRST));
-        lake.load(Files.write(file, SECOND));
+        lake.loadInPlace(Files.write(file, SECOND));
         assertEquals("404 media-moved", media.refusal("/api/media/" + old + "/original"));
         change("hide", old);
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));

@@ -60,6 +60,8 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .waitFor();
 
             session.go("#/settings/data").button("Export").click();
+            assertTrue(session.page.getByLabel("Include originals").isChecked());
+            session.page.getByLabel("Include originals").uncheck();
             session.awaitText("document files are not included");
             session.page.getByLabel("Include originals").check();
             session.assertAccessible();

@@ -188,7 +188,7 @@ class DeletedMarkersIT {
         var photo = new Upload(photo());
         Upload visit = text("yarktrack.csv", track(600, 660, "-33.936789,18.461234"));
         http.upload(email, photo, visit);
-        String own = lake.load(
+        String own = lake.loadInPlace(
                         text("calendar.ics", CALENDAR).file(),
                         text(
                                         "later.csv",

@@ -253,7 +253,7 @@ class DeletionIT {
                 new Upload(file("pulse.gpx", gpx(START, 70, pulse))),
                 new Upload(file("cut.gpx", whole.substring(0, whole.length() / 2))),
                 plain);
-        lake.load(file("mine.gpx", gpx(START, 3, "")));
+        lake.loadInPlace(file("mine.gpx", gpx(START, 3, "")));
 
         assertEquals(
                 List.of("cut.gpx keep", "mine.gpx external", "plain.gpx remove", "pulse.gpx keep"),

@@ -91,8 +91,7 @@ class ItemRemovalIT {
     }
 
     private JsonObject load(String name, byte[] bytes) throws IOException {
-        JsonObject ledger = lake.load(Files.write(folder.resolve(name), bytes));
-        return ledger;
+        return lake.loadInPlace(Files.write(folder.resolve(name), bytes));
     }
 
     private static JsonObject change(String action, List<String> ids, Object... more) {

@@ -72,7 +72,8 @@ class CliIT {
             assertEquals(0, commandResult.code(), commandResult::toString);
             assertEquals(1, commandResult.out().lines().count());
             JsonObject line = commandResult.json();
-            assertEquals(Set.of("import", "seconds", "files"), line.fieldNames());
+            assertEquals(Set.of("import", "seconds", "inputs", "files"), line.fieldNames());
+            assertEquals("kept", line.getJsonArray("inputs").getJsonObject(0).getString("state"));
             JsonObject file = line.getJsonArray("files").getJsonObject(0);
             assertTrue(file.fieldNames().containsAll(LINE), file::encode);
             assertEquals("google-records", file.getString("format"));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.app.client.LakeClient;
@@ -170,6 +171,20 @@ class KeptFilesIT {
                         == 0);
         assertTrue(isStored(grown) && isStored(other), "another file of the same name replaces nothing");
         assertEquals(mail("g1", "one"), media.text(media.url("mail", "g1") + "/original"));
+    }
+
+    @Test
+    void theCommandLocatesAFoldersFilesBeforeItsOwnLakeEnds() throws IOException {
+        Path mails = Files.createDirectory(folder.resolve("mails"));
+        write("mails/a.mbox", mailbox(mail("a", "one")));
+        Path single = write("b.mbox", mailbox(mail("b", "two")));
+        var database = LakeUnderTest.newDatabase();
+        try (var program = new LakeProgram(folder.resolve("data"), database.url())) {
+            var result = program.run("import", "--no-keep", mails.toString(), single.toString());
+            LakeProgram.assertPrints(0, "The folder mails is still needed", result);
+            LakeProgram.assertPrints(0, "b.mbox is still needed, because you chose", result);
+        }
+        assertEquals("2", database.queryText("select count(*) from media_source where key = ''"));
     }
 
     @Test

@@ -278,7 +278,7 @@ class MailIT {
     @Test
     void theStoredTextIsShownWhenTheMailboxHasMoved() throws IOException {
         Path file = Files.writeString(folder.resolve("moved.mbox"), mail("moved", "1 May 2015", ""));
-        lake.load(file);
+        lake.loadInPlace(file);
         assertNull(content(newest(2015)).getValue("unavailable"));
         Files.delete(file);
         JsonObject content = content(newest(2015));

@@ -88,7 +88,7 @@ final class OutlookIT {
     void aMailboxIsReadInPlaceAlsoAfterOutlookHasChangedIt() throws Exception {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
             var media = new MediaLake(lake);
-            lake.load(writeMailbox("Inbox/Trips"));
+            lake.loadInPlace(writeMailbox("Inbox/Trips"));
 
             assertFerryOpens(lake);
             assertEquals(List.of("Ferry"), find(lake, "label:Inbox/Trips", "title"));

@@ -113,7 +113,7 @@ class BucketsIT extends SharedOriginalsIT {
         try (var program = program("data", database);
                 var lake = program.up()) {
             proxy.breakResponsesAfter(200_000, () -> {});
-            done(program.run("import", url + "/one.json"));
+            assertTrue(done(program.run("import", url + "/one.json")).out().contains("its own copy of one.json"));
             assertEquals(10_000, lake.client().summary().getLong("fixes"));
             assertTrue(proxy.breaks() > 0, "the download was resumed");
             proxy.repair();

@@ -273,7 +273,8 @@ class ShardMoveIT {
                                         lakes.coordinator().localKey(),
                                         "POST",
                                         "/api/imports",
-                                        JsonObject.of("paths", List.of(file)).encode())
+                                        JsonObject.of("paths", List.of(file), "keep", false)
+                                                .encode())
                                 .header("Lake-Account", "" + carl)));
         String ofImport = " where id = '" + started.getString("id") + "'";
         Await.until(

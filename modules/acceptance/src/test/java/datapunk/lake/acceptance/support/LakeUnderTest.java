@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** A lake in this JVM on a free port with its own database, used through its API or a browser. */
 public final class LakeUnderTest implements AutoCloseable {
@@ -200,6 +201,14 @@ public final class LakeUnderTest implements AutoCloseable {
     public JsonObject load(Path... files) {
         JsonObject ledger = loadWithoutSettling(files);
         database.ifPresent(_ -> settle());
+        return ledger;
+    }
+
+    /** The same without copies of the files. */
+    public JsonObject loadInPlace(Path... files) {
+        List<String> paths = Stream.of(files).map(Path::toString).toList();
+        JsonObject ledger = awaitEnd(client.startImportOf(paths, List.of(), Map.of(), Optional.of(false)));
+        settle();
         return ledger;
     }
 
