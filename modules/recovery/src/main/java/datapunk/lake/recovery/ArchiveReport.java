@@ -22,7 +22,8 @@ final class ArchiveReport {
 
     private ArchiveReport() {}
 
-    static Report of(ArchiverState archiver, BaseBackups.Status status, Instant now, ZoneId zone) {
+    static Report of(
+            ArchiverState archiver, BaseBackups.Status status, Protection protection, Instant now, ZoneId zone) {
         List<BaseBackup> backups = status.backups();
         DateTimeFormatter time = TIME.withZone(zone);
         String range = backups.isEmpty()
@@ -32,11 +33,15 @@ final class ArchiveReport {
                         + time.format(backups.getLast().finished()) + ".";
         Optional<String> problem = problem(archiver, status, now);
         String activity = status.running() ? " A base backup is running." : "";
+        Optional<String> advice = protection.advise();
         return new Report(
                 PART,
-                problem.isPresent() ? Status.DEGRADED : Status.UP,
-                problem.map(why -> why + " ").orElse("") + range + activity,
-                metrics(archiver, backups));
+                problem.isPresent() || advice.isPresent() ? Status.DEGRADED : Status.UP,
+                problem.map(why -> why + " ").orElse("")
+                        + range
+                        + activity
+                        + advice.map(" "::concat).orElse(""),
+                metrics(archiver, backups, protection));
     }
 
     private static Optional<String> problem(ArchiverState archiver, BaseBackups.Status status, Instant now) {
@@ -60,14 +65,16 @@ final class ArchiveReport {
                         : Optional.empty());
     }
 
-    private static List<Metric> metrics(ArchiverState archiver, List<BaseBackup> backups) {
+    private static List<Metric> metrics(ArchiverState archiver, List<BaseBackup> backups, Protection protection) {
         var metrics = new ArrayList<>(List.of(
                 Metric.of("lake_archive_failures_total", (double) archiver.failures()),
                 Metric.of("lake_archive_waiting_bytes", (double) archiver.waitingBytes()),
                 Metric.of(
                         "lake_archive_delay_seconds", (double) archiver.delay().toSeconds()),
                 Metric.of("lake_base_backups", backups.size())));
-        archiver.lastArchived().ifPresent(last -> metrics.add(time("lake_archive_last", last)));
+        archiver.lastArchived()
+                .filter(_ -> protection != Protection.WAITING)
+                .ifPresent(last -> metrics.add(time("lake_archive_last", last)));
         if (!backups.isEmpty()) {
             metrics.add(time("lake_base_backup_last", backups.getLast().finished()));
             metrics.add(time("lake_recovery_earliest", backups.getFirst().finished()));

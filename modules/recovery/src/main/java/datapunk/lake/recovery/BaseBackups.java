@@ -58,7 +58,31 @@ final class BaseBackups {
     BaseBackups(ArchivedServer server) {
         this.server = server;
         this.archive = server.archive();
-        this.marker = archive.config().resolveSibling("archive-in-use");
+        this.marker = markerOf(archive.config());
+    }
+
+    private static Path markerOf(Path config) {
+        return config.resolveSibling("archive-in-use");
+    }
+
+    private static String mark(String location, String stanza) {
+        return location + "\n" + stanza + "\n";
+    }
+
+    /** Whether the server with this configuration has already written this stanza to this location. */
+    static boolean isMarked(Path config, String location, String stanza) throws IOException {
+        Path marker = markerOf(config);
+        return Files.exists(marker) && Files.readString(marker).equals(mark(location, stanza));
+    }
+
+    ArchivedServer server() {
+        return server;
+    }
+
+    /** Reports a problem until the next check, which is made at once. */
+    void fail(String problem) {
+        status = new Status(status.backups(), false, Optional.of(problem));
+        checkedUnder = Optional.empty();
     }
 
     Status status() {
@@ -68,7 +92,7 @@ final class BaseBackups {
     /** Checks the archive if it is time to, and makes a backup if one is due. Blocks meanwhile. */
     void maintain(ArchiverState archiver) {
         var conditions = new Conditions(
-                archive.folder().flatMap(PgBackRest::problem),
+                archive.home().flatMap(PgBackRest::problem),
                 server.isPrimary(),
                 archiver.timeline(),
                 archiver.isStuck());
@@ -93,6 +117,9 @@ final class BaseBackups {
 
     /** Returns why it failed. */
     private Optional<String> attempt(ArchiverState archiver, boolean primary) {
+        if (server.protection() == Protection.WAITING) {
+            return Optional.empty();
+        }
         try {
             read(archiver);
             if (primary && due(archiver).isPresent()) {
@@ -122,8 +149,7 @@ final class BaseBackups {
                 .filter(history -> history.systemId().equals(archiver.systemId()))
                 .findFirst();
         status = new Status(own.map(History::backups).orElse(List.of()), false, status.problem());
-        String inUse = archive.location() + "\n" + server.stanza() + "\n";
-        boolean marked = Files.exists(marker) && Files.readString(marker).equals(inUse);
+        boolean marked = isMarked(archive.config(), archive.location(), server.stanza());
         if (histories.isEmpty() && marked) {
             throw new BackupException("The archive is no longer in " + archive.location()
                     + ". Connect its disk. If the archive is lost, delete " + marker + " to start a new one.");
@@ -133,7 +159,7 @@ final class BaseBackups {
                     + ". Give each cluster its own archive.");
         }
         if (own.isPresent() && !marked) {
-            Files.writeString(marker, inUse);
+            Files.writeString(marker, mark(archive.location(), server.stanza()));
         }
         return histories;
     }
@@ -165,6 +191,10 @@ final class BaseBackups {
                 }
             }
             List<History> histories = read(archiver);
+            if (server.protection() == Protection.UNENCRYPTED
+                    && !archive.vault().orElseThrow().isUsed()) {
+                return; // it was lost just now, and no unencrypted one may replace it
+            }
             if (histories.isEmpty() || !histories.getLast().systemId().equals(archiver.systemId())) {
                 run(histories.isEmpty() ? "stanza-create" : "stanza-upgrade");
                 read(archiver);

@@ -2,17 +2,21 @@ package datapunk.lake.recovery;
 
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.archive.ArchiveConfig;
 import datapunk.lake.recovery.archive.PgBackRest;
 import datapunk.lake.recovery.archive.Programs;
 import datapunk.lake.recovery.archive.Repository;
+import datapunk.lake.recovery.archive.Vault;
 import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.SecretFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -85,9 +89,92 @@ public final class ManagedArchive {
         if (archive.get().startsWith(data)) {
             Files.createDirectories(archive.get());
         }
-        writeConfig(server, archive.get(), stanza);
+        Optional<Vault> vault = chooseVault(archive.get(), stanza);
+        writeOwnConfig(vault, stanza);
         server.setParameters(parameters);
-        return PgBackRest.problem(archive.get());
+        return PgBackRest.problem(archive.get()).or(judge(vault)::advise);
+    }
+
+    /** Where the server may archive now; empty until the recovery key is confirmed. */
+    private Optional<Vault> chooseVault(Path archive, String stanza) throws IOException {
+        Vault plain = Vault.plain(archive);
+        // An unencrypted archive whose disk is away stays in use, so that no new one begins on the mount point.
+        if (isInside(archive) || (!plain.isUsed() && BaseBackups.isMarked(ownConfig(), archive.toString(), stanza))) {
+            return Optional.of(plain);
+        }
+        Optional<RecoveryKey> confirmed = new KeyFile(data).findConfirmed();
+        // If the key's file was deleted, the configuration still has the key that was confirmed.
+        Optional<RecoveryKey> key =
+                confirmed.isPresent() ? confirmed : findVault().flatMap(Vault::key);
+        if (key.isPresent()) {
+            return Optional.of(Vault.encrypted(archive, key.get()));
+        }
+        return plain.isUsed() && Vault.listKeyIds(archive).isEmpty() ? Optional.of(plain) : Optional.empty();
+    }
+
+    /** A link in the data folder that leads elsewhere does not count. */
+    private boolean isInside(Path archive) throws IOException {
+        return archive.startsWith(data)
+                && (Files.notExists(archive, LinkOption.NOFOLLOW_LINKS)
+                        || (Files.exists(archive) && archive.toRealPath().startsWith(data.toRealPath())));
+    }
+
+    private Protection judge(Optional<Vault> vault) throws IOException {
+        if (vault.isEmpty()) {
+            return Protection.WAITING;
+        }
+        return vault.get().key().isPresent() || isInside(vault.get().archive())
+                ? Protection.PRIVATE
+                : Protection.UNENCRYPTED;
+    }
+
+    /** How the archive is or would be protected if the lake ran now. */
+    public Protection findProtection(Path archive) throws IOException {
+        return judge(chooseVault(
+                archive, ManagedStanza.of(server).map(ManagedStanza::name).orElse("")));
+    }
+
+    /** The vault that the server is configured to archive into. */
+    public Optional<Vault> findVault() throws IOException {
+        return Files.exists(ownConfig())
+                ? new PgBackRest(ownConfig(), new Programs(List.of(), Map.of(), Optional.empty())).vault()
+                : Optional.empty();
+    }
+
+    private Path ownConfig() {
+        return server.path().resolve(CONFIG);
+    }
+
+    /** It may hold the recovery key, so only PostgreSQL's account can read it. */
+    private void writeOwnConfig(Optional<Vault> vault, String stanza) throws IOException {
+        var wanted = new ArchiveConfig(
+                ownConfig(),
+                server.data(),
+                new Repository.Folder(vault.map(Vault::folder).orElse(server.path())),
+                vault.flatMap(Vault::key).map(RecoveryKey::text),
+                config.days());
+        String text = vault.isPresent() ? wanted.text(stanza) : wanted.discardingText(stanza);
+        if (!Files.exists(ownConfig()) || !Files.readString(ownConfig()).equals(text)) {
+            SecretFile.writePrivately(ownConfig(), text);
+        }
+        Programs.handOver(ownConfig(), Files.exists(server.data()) ? server.data() : server.path());
+    }
+
+    /** Moves a running server to its encrypted vault once the key is confirmed; see {@link ArchivedServer.Follower}. */
+    public ArchivedServer follow(ArchivedServer running) throws IOException {
+        Optional<Path> archive = config.archive();
+        // A process with other settings than the server's leaves the choice to the others.
+        if (archive.isPresent() && stanza("").name().equals(running.stanza())) {
+            Optional<Vault> wanted = chooseVault(archive.get(), running.stanza());
+            if (!wanted.equals(findVault())) {
+                writeOwnConfig(wanted, running.stanza());
+            }
+        }
+        PgBackRest now = running.archive().reload();
+        return now.vault().equals(running.archive().vault())
+                ? running
+                : new ArchivedServer(
+                        now, running.stanza(), running.database(), running.connection(), judge(now.vault()));
     }
 
     private ManagedStanza stanza(String folderId) throws IOException {
@@ -108,7 +195,7 @@ public final class ManagedArchive {
         }
     }
 
-    /** Writes pgBackRest's configuration into a server's folder and returns the file. It holds no secrets. */
+    /** Writes a configuration without secrets into the folder of another server, and returns the file. */
     public Path writeConfig(PostgresFolder folder, Path archive, String stanza) throws IOException {
         ArchiveConfig wanted = archiveConfig(folder, archive);
         String text = wanted.text(stanza);
@@ -162,10 +249,12 @@ public final class ManagedArchive {
                 server.accountPrefix(),
                 Map.of("PGHOST", address.host(), "PGPASSWORD", address.password(), "PGSSLMODE", "disable"),
                 Optional.empty());
+        var archive = new PgBackRest(ownConfig(), programs);
         return Optional.of(new ArchivedServer(
-                new PgBackRest(server.path().resolve(CONFIG), programs),
+                archive,
                 stanza.get().name(),
                 address,
-                List.of("--pg1-port=" + address.port(), "--pg1-user=" + address.user())));
+                List.of("--pg1-port=" + address.port(), "--pg1-user=" + address.user()),
+                judge(archive.vault())));
     }
 }

@@ -3,6 +3,7 @@ package datapunk.lake.recovery;
 import datapunk.lake.backup.DurableFiles;
 import datapunk.lake.recovery.archive.History;
 import datapunk.lake.recovery.archive.PgBackRest;
+import datapunk.lake.recovery.archive.Vault;
 import datapunk.lake.servers.PostgresFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 
@@ -50,31 +52,54 @@ public record ManagedStanza(Instant created, String paths, String folderId) {
 
     /** Deletes the stanzas that were replaced and last written before the retention period. */
     static void expire(PgBackRest archive, String inUse, Instant now) throws IOException {
-        Optional<Path> folder = archive.folder();
-        if (folder.isEmpty() || find(inUse).isEmpty()) {
+        Optional<Vault> vault = archive.vault();
+        if (vault.isEmpty() || find(inUse).isEmpty()) {
             return;
         }
         Instant limit = now.minus(Duration.ofDays(archive.days()));
         List<History> histories = archive.catalogue().histories();
-        Instant newestBeforeLimit = histories.stream()
+        Instant newest = findNewestBefore(limit, histories);
+        delete(
+                archive,
+                histories,
+                limit,
+                stanza -> stanza.created().isBefore(newest) && !stanza.name().equals(inUse));
+
+        Vault plain = Vault.plain(vault.get().archive());
+        if (vault.get().key().isPresent() && plain.isUsed()) {
+            // The stanza that was in use when the key was confirmed has the same name in both vaults.
+            boolean superseded = histories.stream()
+                    .flatMap(history -> history.backups().stream())
+                    .anyMatch(backup -> backup.finished().isBefore(limit));
+            PgBackRest unencrypted = archive.open(plain);
+            List<History> older = unencrypted.catalogue().histories();
+            Instant replaced = superseded ? Instant.MAX : findNewestBefore(limit, older);
+            delete(unencrypted, older, limit, stanza -> stanza.created().isBefore(replaced));
+        }
+    }
+
+    private static Instant findNewestBefore(Instant limit, List<History> histories) {
+        return histories.stream()
                 .flatMap(history -> find(history.stanza()).stream())
                 .map(ManagedStanza::created)
                 .filter(limit::isAfter)
                 .max(Instant::compareTo)
                 .orElse(Instant.MIN);
-        Path expired = folder.get().resolve("lake-expired");
+    }
+
+    private static void delete(
+            PgBackRest archive, List<History> histories, Instant limit, Predicate<ManagedStanza> isReplaced)
+            throws IOException {
+        Path folder = archive.folder().orElseThrow();
+        Path expired = folder.resolve("lake-expired");
         DurableFiles.delete(expired);
         for (History history : histories) {
-            boolean replaced = find(history.stanza())
-                    .filter(stanza -> stanza.created().isBefore(newestBeforeLimit))
-                    .isPresent();
-            if (replaced
-                    && !history.stanza().equals(inUse)
+            if (find(history.stanza()).filter(isReplaced).isPresent()
                     && archive.lastArchived(history).map(limit::isAfter).orElse(true)) {
                 // Renamed first, so that an interruption leaves no partial stanza.
                 for (String part : List.of("backup", "archive")) {
                     DurableFiles.move(
-                            folder.get().resolve(part).resolve(history.stanza()),
+                            folder.resolve(part).resolve(history.stanza()),
                             Files.createDirectories(expired).resolve(part));
                 }
                 DurableFiles.delete(expired);

@@ -8,6 +8,8 @@ import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.pg.Database;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,18 +33,20 @@ public final class RecoveryModule implements LakeModule {
     private final Vertx vertx;
     private final Bus bus;
     private final Database database;
-    private final BaseBackups backups;
+    private final ArchivedServer.Follower follower;
     private final Thread reporter;
     private final Thread worker;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Semaphore observed = new Semaphore(0);
+    private volatile BaseBackups backups;
     private volatile @Nullable ArchiverState archiver;
 
     /** Looks after the archive of this server. */
-    public RecoveryModule(Vertx vertx, Bus bus, ArchivedServer server) {
+    public RecoveryModule(Vertx vertx, Bus bus, ArchivedServer server, ArchivedServer.Follower follower) {
         this.vertx = vertx;
         this.bus = bus;
         this.database = new Database(server.database());
+        this.follower = follower;
         this.backups = new BaseBackups(server);
         this.reporter = Thread.ofPlatform().daemon().name("lake-archive").unstarted(this::observe);
         this.worker = Thread.ofPlatform().daemon().name("lake-base-backup").unstarted(this::work);
@@ -90,7 +94,9 @@ public final class RecoveryModule implements LakeModule {
                 ArchiverState state = ArchiverState.read(connection);
                 archiver = state;
                 observed.release();
-                report(ArchiveReport.of(state, backups.status(), Instant.now(), ZoneId.systemDefault()));
+                BaseBackups current = backups;
+                report(ArchiveReport.of(
+                        state, current.status(), current.server().protection(), Instant.now(), ZoneId.systemDefault()));
             } while (!stopping.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
             ArchiverState.markTime(connection);
         } catch (SQLException | FaultException e) {
@@ -105,6 +111,19 @@ public final class RecoveryModule implements LakeModule {
         bus.ask(MonitorApi.REPORT, report);
     }
 
+    private void maintain(ArchiverState state) {
+        try {
+            ArchivedServer server = follower.follow(backups.server());
+            if (!server.equals(backups.server())) {
+                backups = new BaseBackups(server);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            backups.fail("Cannot check the archive's encryption: " + e.getMessage());
+            return;
+        }
+        backups.maintain(state);
+    }
+
     private void work() {
         try {
             while (stopping.getCount() > 0) {
@@ -112,7 +131,7 @@ public final class RecoveryModule implements LakeModule {
                 observed.drainPermits();
                 ArchiverState state = archiver;
                 if (state != null) {
-                    backups.maintain(state);
+                    maintain(state);
                 }
             }
         } catch (InterruptedException _) {

@@ -38,7 +38,11 @@ class BaseBackupsTest {
     private static Report report(long waiting, Duration delay, BaseBackup backup) {
         var archiver = new ArchiverState("1", 1, Optional.of(NOW), 0, false, waiting, delay);
         return ArchiveReport.of(
-                archiver, new BaseBackups.Status(List.of(backup), false, Optional.empty()), NOW, ZoneOffset.UTC);
+                archiver,
+                new BaseBackups.Status(List.of(backup), false, Optional.empty()),
+                Protection.PRIVATE,
+                NOW,
+                ZoneOffset.UTC);
     }
 
     @Test

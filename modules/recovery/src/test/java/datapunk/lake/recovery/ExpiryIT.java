@@ -1,18 +1,24 @@
 package datapunk.lake.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.archive.History;
 import datapunk.lake.recovery.archive.PgBackRest;
+import datapunk.lake.recovery.archive.Vault;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -37,6 +43,11 @@ class ExpiryIT {
     void aStanzaIsDeletedOnlyWhenNoTimeInTheRetentionPeriodNeedsIt() throws Exception {
         assumeTrue(ServerSearch.ofThisMachine().pgBackRest().fit(), "pgbackrest is not installed");
         Path archive = Files.createDirectory(folder.resolve("archive"));
+        Path data = Files.createDirectory(folder.resolve("data"));
+        archiveOnce(data.resolve("unencrypted"));
+        Files.move(data.resolve("unencrypted"), archive, StandardCopyOption.REPLACE_EXISTING);
+        RecoveryKey key = RecoveryKey.generate();
+        new KeyFile(data).adopt(key);
         String first = archiveOnce(archive).stanza();
         try (Stream<Path> files = Files.walk(archive)) {
             for (Path file : files.toList()) {
@@ -50,11 +61,17 @@ class ExpiryIT {
 
         ManagedStanza.expire(pgBackRest, second.stanza(), Instant.now().plus(Duration.ofDays(13)));
         assertEquals(both, stanzas(pgBackRest));
+        assertTrue(Vault.plain(archive).isUsed());
         ManagedStanza.expire(pgBackRest, second.stanza(), Instant.now().plus(Duration.ofDays(15)));
         assertEquals(List.of(second.stanza()), stanzas(pgBackRest));
         assertEquals(
                 List.of(second.stanza()),
-                List.of(archive.resolve("archive").toFile().list()));
+                List.of(Vault.encrypted(archive, key)
+                        .folder()
+                        .resolve("archive")
+                        .toFile()
+                        .list()));
+        assertFalse(Vault.plain(archive).isUsed());
     }
 
     /** Turns archiving off and on, and lets two processes compete for the first base backup. */

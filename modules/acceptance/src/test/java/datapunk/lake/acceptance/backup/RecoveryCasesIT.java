@@ -11,6 +11,8 @@ import datapunk.lake.acceptance.support.ArchivingLake;
 import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.support.RecoveryProbe;
 import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.ArchivedServer;
 import datapunk.lake.recovery.ManagedArchive;
@@ -19,10 +21,12 @@ import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,21 +97,76 @@ class RecoveryCasesIT {
     }
 
     @Test
-    void theArchiveAloneRebuildsALostDataFolder() throws Exception {
+    void theArchiveAndTheRecoveryKeyRebuildALostDataFolder() throws Exception {
         try (var lake = ArchivingLake.in(folder)) {
             RecoveryProbe api = lake.up().awaitRecoverable();
             String key = api.device("Phone");
             api.send(key, 1);
             lake.stop();
-            DurableFiles.delete(lake.data);
+            lake.loseDataFolder();
 
             refused(lake.tryRestore("2999-01-01T00:00Z"), "in the future", "--to latest");
             CommandResult late = refused(lake.tryRestore(Instant.now()), "no record of what happened after");
             lake.dryRun(suggestedTime(late));
-            assertEquals(null, lake.restore("latest").getString("aside"));
+            DurableFiles.delete(lake.data);
+            refused(lake.tryRestore("latest", RecoveryKey.generate()), "Wrong recovery key", lake.key.id());
+            succeeded(lake.tryRestore("latest", lake.key));
+            assertEquals(Optional.of(lake.key), new KeyFile(lake.data).findConfirmed());
             api = lake.up().awaitRecoverable();
             api.send(key, 2);
             assertEquals(List.of(1, 2), api.points());
+        }
+    }
+
+    @Test
+    void anUnencryptedArchiveGoesOnUntilTheKeyIsConfirmedAndStaysRecoverable() throws Exception {
+        try (var lake = ArchivingLake.in(folder)) {
+            lake.forgetKey();
+            Path inside = lake.data.resolve("archive");
+            lake.program.withVariable("LAKE_RECOVERY_ARCHIVE", inside.toString());
+            String key = lake.up().awaitRecoverable().device("Phone");
+            lake.stop();
+            Files.move(inside, lake.archive, StandardCopyOption.REPLACE_EXISTING);
+            lake.program.withVariable("LAKE_RECOVERY_ARCHIVE", lake.archive.toString());
+
+            RecoveryProbe api = lake.up();
+            assertTrue(api.awaitArchive("degraded", "Recovery is possible").contains("not encrypted"));
+            assertTrue(lake.program.run("doctor").out().contains("--confirm-key"));
+            Instant unencrypted = api.send(key, 1);
+            api.send(key, 2);
+            String segment = switchWal(lake);
+            TestDatabase database = lake.database();
+            Await.until(
+                    "it is archived",
+                    () -> segment.equals(database.queryText("select last_archived_wal from pg_stat_archiver")));
+            lake.confirmKey();
+            Instant encrypted = api.awaitRecoverable().send(key, 3);
+            api.send(key, 4);
+            lake.stop();
+
+            lake.loseDataFolder();
+            assertEquals(3, periods(lake).size());
+            assertRecovers(lake, unencrypted, 1);
+            assertRecovers(lake, encrypted, 1, 2, 3);
+        }
+    }
+
+    @Test
+    void aLakeWithANewKeyAsksForTheOldOneToRecoverAnEarlierTime() throws Exception {
+        try (var lake = ArchivingLake.in(folder)) {
+            RecoveryProbe api = lake.up().awaitRecoverable();
+            String key = api.device("Phone");
+            Instant time = api.send(key, 1);
+            api.send(key, 2);
+            lake.stop();
+            DurableFiles.delete(lake.data);
+            new KeyFile(Files.createDirectory(lake.data)).adopt(RecoveryKey.generate());
+            lake.up().awaitRecoverable();
+            lake.stop();
+
+            assertTrue(succeeded(lake.program.run("restore", "--list")).out().contains(lake.key.id()));
+            succeeded(lake.tryRestore(time, lake.key));
+            assertEquals(List.of(1), lake.points());
         }
     }
 
@@ -146,7 +205,7 @@ class RecoveryCasesIT {
             String lost = switchWal(lake);
             Instant last = api.send(key, 4);
             lake.stop();
-            DurableFiles.delete(lake.data);
+            lake.loseDataFolder();
             Path segment = Path.of(files(lake.archive).stream()
                     .filter(file -> file.contains(lost + "-"))
                     .findFirst()
@@ -189,7 +248,7 @@ class RecoveryCasesIT {
             switchWal(lake);
             api.awaitArchive("up", "Recovery is possible");
             lake.stop();
-            DurableFiles.delete(lake.data);
+            lake.loseDataFolder();
             assertRecovers(lake, time, 1);
         }
     }
@@ -282,7 +341,7 @@ class RecoveryCasesIT {
             RecoveryProbe api = lake.up().awaitRecoverable();
             api.send(api.device("Phone"), 1);
             lake.stop();
-            DurableFiles.delete(lake.data);
+            lake.loseDataFolder();
             Path bin = Files.createDirectory(folder.resolve("bin"));
             Path calls = Files.createFile(bin.resolve("calls"));
             Files.writeString(bin.resolve("pgbackrest"), """

@@ -2,17 +2,25 @@ package datapunk.lake.acceptance.backup;
 
 import static datapunk.lake.acceptance.support.RecoveryProbe.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.ArchivingLake;
 import datapunk.lake.acceptance.support.RecoveryProbe;
+import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +34,12 @@ class RecoveryIT {
     @Test
     void everythingAcknowledgedBeforeTheTimeIsRecoveredAndNothingAfterIt() throws Exception {
         try (var lake = new ArchivingLake(folder.resolve("Zoë's \"lake\" 100%f"), folder.resolve("it's $HOME %p"))) {
+            lake.forgetKey();
             RecoveryProbe before = lake.up();
             String key = before.device("Phone");
             String tulips = before.email(folder, "tulips");
+            assertWaitsForTheKey(lake, before);
+            lake.confirmKey();
             before.awaitRecoverable();
             IntStream.range(0, 20).forEach(number -> before.send(key, number));
             Instant time = Instant.now();
@@ -41,6 +52,7 @@ class RecoveryIT {
             assertEquals(40, points(before));
             assertEquals(List.of("roses"), before.emails());
             lake.stop();
+            assertEncrypted(lake);
 
             refused(lake.tryRestore("2001-02-03T04:05Z"), "before the oldest base backup", " to now");
             JsonObject result = lake.restore(time);
@@ -54,6 +66,33 @@ class RecoveryIT {
             assertEquals(List.of("tulips"), after.emails());
             after.send(key, 20);
             assertEquals(numbers(21), after.points());
+        }
+    }
+
+    private static void assertWaitsForTheKey(ArchivingLake lake, RecoveryProbe api) throws IOException {
+        api.awaitArchive("degraded", "--confirm-key");
+        TestDatabase database = lake.database();
+        String segment = database.queryText("select pg_walfile_name(pg_switch_wal())");
+        Await.until(
+                "WAL does not pile up",
+                () -> segment.equals(database.queryText("select last_archived_wal from pg_stat_archiver")));
+        assertEquals(List.of(), List.of(lake.archive.toFile().list()));
+    }
+
+    private static void assertEncrypted(ArchivingLake lake) throws IOException {
+        try (Stream<Path> all = Files.walk(lake.archive)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    // pgBackRest's format is that of OpenSSL.
+                    assertEquals("Salted__", new String(in.readNBytes(8), StandardCharsets.US_ASCII), file::toString);
+                }
+            }
+        }
+        assertEquals(
+                PosixFilePermissions.fromString("rw-------"),
+                Files.getPosixFilePermissions(lake.server().resolve("pgbackrest.conf")));
+        for (String file : List.of("parameters", "server.log")) {
+            assertFalse(Files.readString(lake.server().resolve(file)).contains(lake.key.text()), file);
         }
     }
 

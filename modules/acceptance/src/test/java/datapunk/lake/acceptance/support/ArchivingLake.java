@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.support.LakeProgram.ServingLake;
+import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.key.KeyFile;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.servers.ServerSearch;
@@ -11,6 +14,7 @@ import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +26,7 @@ public final class ArchivingLake implements AutoCloseable {
     public final Path data;
     public final Path archive;
     public final LakeProgram program;
+    public final RecoveryKey key = RecoveryKey.generate();
     private @Nullable ServingLake serving;
 
     public ArchivingLake(Path data, Path archive) throws IOException {
@@ -29,6 +34,33 @@ public final class ArchivingLake implements AutoCloseable {
         this.data = data;
         this.archive = Files.createDirectories(archive);
         this.program = LakeProgram.withOwnServers(data).withVariable("LAKE_RECOVERY_ARCHIVE", archive.toString());
+        confirmKey();
+    }
+
+    public void confirmKey() throws IOException {
+        new KeyFile(Files.createDirectories(data)).adopt(key);
+    }
+
+    /** Makes it a lake whose recovery key is not confirmed. Call it before the first start. */
+    public void forgetKey() throws IOException {
+        Files.delete(data.resolve("backup.key"));
+    }
+
+    /** Leaves only the archive and the recovery key. */
+    public void loseDataFolder() throws IOException {
+        DurableFiles.delete(data);
+        confirmKey();
+    }
+
+    /** Recovers with a recovery key that is typed at the prompt. */
+    public CommandResult tryRestore(Object time, RecoveryKey typed) throws IOException, InterruptedException {
+        Path output = data.resolveSibling("restore.txt");
+        Process restore = program.begin(output, "restore", "--to", time.toString());
+        try (var prompt = restore.outputWriter(StandardCharsets.UTF_8)) {
+            prompt.write(typed.text() + "\n");
+        }
+        int code = restore.waitFor();
+        return new CommandResult(code, LakeProgram.text(output), LakeProgram.text(output));
     }
 
     /** One without Redis, in this folder. */

@@ -110,7 +110,8 @@ final class Backends implements AutoCloseable {
         var modules = new ArrayList<LakeModule>();
         config.storage().cluster().ifPresent(folder -> modules.add(new ClusterModule(vertx, bus, folder)));
         try {
-            archivedServer().ifPresent(server -> modules.add(new RecoveryModule(vertx, bus, server)));
+            ArchivedServer.Follower follower = databaseFolder.isPresent() ? archive(config)::follow : same -> same;
+            archivedServer().ifPresent(server -> modules.add(new RecoveryModule(vertx, bus, server, follower)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

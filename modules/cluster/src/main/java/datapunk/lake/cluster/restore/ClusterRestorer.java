@@ -89,7 +89,7 @@ public final class ClusterRestorer implements Restorer {
         var recovery = new SideRecovery(lake, range(), target);
         try (var scratch = ScratchServer.open(lake.data())) {
             ifReachable(this::flush);
-            return recovery.into(scratch.folder(), config, config, Optional.empty());
+            return recovery.into(scratch.folder(), SideRecovery.Access.inCluster(config), Optional.empty());
         }
     }
 
@@ -102,7 +102,8 @@ public final class ClusterRestorer implements Restorer {
             cluster.drop(UNFINISHED);
             try (var scratch = ScratchServer.open(lake.data())) {
                 flush(cluster);
-                Recovered recovered = recovery.into(scratch.folder(), config, config, Optional.empty());
+                Recovered recovered =
+                        recovery.into(scratch.folder(), SideRecovery.Access.inCluster(config), Optional.empty());
                 copy(scratch.folder(), cluster);
                 return recovered.withAside(cluster.swap(UNFINISHED, name));
             }

@@ -17,6 +17,11 @@ public record ArchiveConfig(Path file, Path data, Repository repository, Optiona
     /** The stanza, pgBackRest's name for the archive of one database, of every cluster. */
     public static final String CLUSTER_STANZA = "lake";
 
+    static final String CIPHER = "aes-256-cbc";
+
+    /** With a limit of 0, pgBackRest discards every WAL file without touching the repository. */
+    static final String QUEUE_LIMIT = "archive-push-queue-max";
+
     /** The most that is lost together with the database's disk. Each forced switch writes a 16 MB segment. */
     private static final String ARCHIVE_TIMEOUT = "60s";
 
@@ -38,11 +43,16 @@ public record ArchiveConfig(Path file, Path data, Repository repository, Optiona
         return text(stanza, Map.of("neutral-umask", "n"));
     }
 
+    /** The text for a managed server whose WAL is discarded, so that archiving can begin later without a restart. */
+    public String discardingText(String stanza) {
+        return text(stanza, Map.of(QUEUE_LIMIT, "0"));
+    }
+
     private String text(String stanza, Map<String, String> more) {
         var options = new LinkedHashMap<>(repository.options());
         options.putAll(more);
         passphrase.ifPresent(secret -> {
-            options.put("repo1-cipher-type", "aes-256-cbc");
+            options.put("repo1-cipher-type", CIPHER);
             options.put("repo1-cipher-pass", secret);
         });
         options.put("repo1-retention-full-type", "time");

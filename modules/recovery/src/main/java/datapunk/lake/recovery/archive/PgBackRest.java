@@ -1,6 +1,7 @@
 package datapunk.lake.recovery.archive;
 
 import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.Shell;
 import io.vertx.core.json.JsonArray;
@@ -42,6 +43,39 @@ public final class PgBackRest {
                 options.put(parts[0], parts[1]);
             }
         }
+    }
+
+    /** The same, with its configuration as it is now. */
+    public PgBackRest reload() throws IOException {
+        return new PgBackRest(config, programs);
+    }
+
+    /** The same for another vault than the configured one. */
+    public PgBackRest open(Vault vault) throws IOException {
+        var other = new PgBackRest(config, programs.with(vault.environment()));
+        other.options.put("repo1-path", vault.folder().toString());
+        other.options.remove("repo1-cipher-pass");
+        vault.key().ifPresent(key -> other.options.put("repo1-cipher-pass", key.text()));
+        return other;
+    }
+
+    /** The vault of a managed server, unless its WAL is discarded. A cluster has none. */
+    public Optional<Vault> vault() {
+        if (options.containsKey(ArchiveConfig.QUEUE_LIMIT)) {
+            return Optional.empty();
+        }
+        String passphrase = options.get("repo1-cipher-pass");
+        if (passphrase == null) {
+            return folder().map(Vault::plain);
+        }
+        return RecoveryKey.parse(passphrase)
+                .flatMap(key -> folder().map(Path::getParent).map(archive -> Vault.encrypted(archive, key)))
+                .filter(vault -> folder().equals(Optional.of(vault.folder())));
+    }
+
+    /** The folder that the user must provide; empty for a bucket. */
+    public Optional<Path> home() {
+        return vault().map(Vault::archive).or(this::folder);
     }
 
     /** For a cluster host, whose configuration folder belongs to the account of its services. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +39,20 @@ public record Programs(List<String> prefix, Map<String, String> environment, Opt
         return new Programs(OsAccount.of(folder, folder).prefix(), Map.of(), Optional.empty());
     }
 
-    /** If a folder is root's, gives it to the account that owns another file. */
+    /** If a folder or file is root's, gives it to the account that owns another file. */
     public static void handOver(Path folder, Path owned) throws IOException {
         if (Files.getAttribute(folder, "unix:uid").equals(0)) {
             for (String attribute : List.of("unix:uid", "unix:gid")) {
                 Files.setAttribute(folder, attribute, Files.getAttribute(owned, attribute));
             }
         }
+    }
+
+    /** The same with more variables. */
+    Programs with(Map<String, String> variables) {
+        var all = new HashMap<>(environment);
+        all.putAll(variables);
+        return new Programs(prefix, all, pidFile);
     }
 
     /** Runs a command to its end. */

@@ -8,15 +8,16 @@ import datapunk.lake.recovery.archive.BaseBackup;
 import datapunk.lake.recovery.archive.History;
 import datapunk.lake.recovery.archive.PgBackRest;
 import datapunk.lake.recovery.archive.Programs;
+import datapunk.lake.recovery.archive.Vault;
 import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,16 +32,16 @@ final class SideInstance {
     private final PgBackRest archive;
     private final Progress progress;
 
-    /** @param owned a file of the account that can read the archive; root runs the instance under that account */
-    SideInstance(PostgresFolder folder, Path config, Path owned, Progress progress) throws IOException {
+    SideInstance(PostgresFolder folder, SideRecovery.Access access, Progress progress) throws IOException {
         this.folder = folder;
         this.progress = progress;
         Files.createDirectories(folder.data());
-        Programs.handOver(folder.path(), owned);
-        Programs.handOver(folder.data(), owned);
-        this.programs =
-                new Programs(folder.accountPrefix(), Map.of("LC_ALL", "C"), Optional.of(folder.programPidFile()));
-        this.archive = new PgBackRest(config, programs);
+        Programs.handOver(folder.path(), access.owned());
+        Programs.handOver(folder.data(), access.owned());
+        var environment = new HashMap<>(access.vault().map(Vault::environment).orElse(Map.of()));
+        environment.put("LC_ALL", "C");
+        this.programs = new Programs(folder.accountPrefix(), environment, Optional.of(folder.programPidFile()));
+        this.archive = new PgBackRest(access.config(), programs);
     }
 
     /** Restores the files of a base backup, whose checksums pgBackRest verifies. */

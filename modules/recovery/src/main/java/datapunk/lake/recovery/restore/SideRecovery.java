@@ -8,6 +8,7 @@ import datapunk.lake.recovery.ManagedStanza;
 import datapunk.lake.recovery.archive.BaseBackup;
 import datapunk.lake.recovery.archive.History;
 import datapunk.lake.recovery.archive.PgBackRest;
+import datapunk.lake.recovery.archive.Vault;
 import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
@@ -29,6 +30,20 @@ public final class SideRecovery {
     private final RecoveryTarget target;
     private final History history;
 
+    /**
+     * How the archive is read.
+     *
+     * @param config pgBackRest's configuration
+     * @param owned a file of the account that can read the archive; root runs the instance under that account
+     * @param vault the part of a managed server's archive that has the history
+     */
+    public record Access(Path config, Path owned, Optional<Vault> vault) {
+        /** On a cluster host, whose configuration says everything. */
+        public static Access inCluster(Path config) {
+            return new Access(config, config, Optional.empty());
+        }
+    }
+
     /** Plans it, and refuses a target outside the range. */
     public SideRecovery(LakeRestore lake, RecoverableRange range, RecoveryTarget target) {
         this.lake = lake;
@@ -45,13 +60,11 @@ public final class SideRecovery {
     /**
      * Runs it. Afterwards the server is stopped, migrated and ready to replace the lake's database.
      *
-     * @param config pgBackRest's configuration
-     * @param owned a file of the account that can read the archive
      * @param local WAL for what is not in the archive
      */
-    public Recovered into(PostgresFolder folder, Path config, Path owned, Optional<LocalWal> local) throws IOException {
+    public Recovered into(PostgresFolder folder, Access access, Optional<LocalWal> local) throws IOException {
         Iterator<BaseBackup> backups = RecoverableRange.before(history, target).iterator();
-        var side = new SideInstance(folder, config, owned, lake.progress());
+        var side = new SideInstance(folder, access, lake.progress());
         BaseBackup backup;
         ReplayLog log;
         do {

@@ -3,15 +3,18 @@ package datapunk.lake.app.cli.recovery;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.recovery.ManagedArchive;
+import datapunk.lake.recovery.Protection;
 import datapunk.lake.recovery.RecoveryConfig;
 import datapunk.lake.recovery.archive.PgBackRest;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.ServerSearch.Finding;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What {@code doctor} says about the archive of the managed PostgreSQL. */
 public final class ArchiveFindings {
@@ -28,7 +31,23 @@ public final class ArchiveFindings {
         if (config.databaseUrl().isPresent()) {
             return List.of(new Finding(ARCHIVE, false, RecoveryConfig.MANAGED_ONLY, ""));
         }
-        return List.of(ServerSearch.ofThisMachine().pgBackRest(), folder(config, archive.get()));
+        return Stream.concat(
+                        Stream.of(ServerSearch.ofThisMachine().pgBackRest(), folder(config, archive.get())),
+                        encryption(config, archive.get()).stream())
+                .toList();
+    }
+
+    private static Optional<Finding> encryption(LakeConfig config, Path archive) {
+        try {
+            Protection protection =
+                    new ManagedArchive(config.data(), config.storage().recovery()).findProtection(archive);
+            return protection
+                    .advise()
+                    .map(advice -> new Finding(ARCHIVE, protection != Protection.WAITING, advice, ""));
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.of(
+                    new Finding(ARCHIVE, false, "Cannot check the archive's encryption: " + e.getMessage(), ""));
+        }
     }
 
     private static Finding folder(LakeConfig config, Path archive) {

@@ -1,12 +1,15 @@
 package datapunk.lake.app.cli.recovery;
 
+import datapunk.lake.app.cli.backup.RecoveryKeyOption;
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.LakeRestore;
+import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.cluster.restore.ClusterRestorer;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.DatabaseAddress;
@@ -24,6 +27,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of {@code restore} that use the archive. */
@@ -32,9 +36,20 @@ public final class PointInTime {
     private final LakeRestore lake;
     private final Terminal out;
     private final boolean json;
+    private final Supplier<RecoveryKey> askKey;
 
-    /** For the lake with this configuration. */
+    /** The same, with a prompt for the recovery key. */
     public PointInTime(LakeConfig config, LakeRestore lake, Terminal out, boolean json) {
+        this(config, lake, out, json, () -> new RecoveryKeyOption().ask(new GlobalOptions()));
+    }
+
+    /**
+     * For the lake with this configuration.
+     *
+     * @param askKey called only if the data folder lacks the recovery key that the archive needs
+     */
+    public PointInTime(LakeConfig config, LakeRestore lake, Terminal out, boolean json, Supplier<RecoveryKey> askKey) {
+        this.askKey = askKey;
         this.config = config;
         this.lake = lake;
         this.out = out;
@@ -85,7 +100,7 @@ public final class PointInTime {
             throw new CommandException("Point-in-time recovery works with the managed PostgreSQL and in a cluster, not"
                     + " with an external database (lake.database.url). Use that server's own tools.");
         }
-        return new ManagedRestorer(lake, config.storage().recovery());
+        return new ManagedRestorer(lake, config.storage().recovery(), askKey);
     }
 
     /** Prints the times that can be recovered. */
