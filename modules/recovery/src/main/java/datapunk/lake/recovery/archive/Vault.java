@@ -49,15 +49,10 @@ public record Vault(Path archive, Optional<RecoveryKey> key) {
         return key.map(known -> archive.resolve(PREFIX + known.id())).orElse(archive);
     }
 
-    /** Whether it has a stanza. */
-    public boolean isUsed() throws IOException {
-        Path stanzas = folder().resolve("backup");
-        if (!Files.isDirectory(stanzas)) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(stanzas)) {
-            return entries.anyMatch(entry -> entry.getFileName().toString().startsWith("lake-"));
-        }
+    /** Whether it has a stanza; false if it cannot be read, which must not keep the lake from starting. */
+    public boolean isUsed() {
+        String[] stanzas = folder().resolve("backup").toFile().list();
+        return stanzas != null && Stream.of(stanzas).anyMatch(name -> name.startsWith("lake-"));
     }
 
     /** The variables that make pgBackRest use it, whatever its configuration says. Other users cannot read them. */
