@@ -28,6 +28,7 @@ import datapunk.lake.web.auth.OpenAccess;
 import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
+import datapunk.lake.web.backup.BackupRoutes;
 import datapunk.lake.web.cache.CacheRoutes;
 import datapunk.lake.web.cluster.ClusterRoute;
 import datapunk.lake.web.connections.ConnectionRoutes;
@@ -224,7 +225,9 @@ final class WebRoutes {
         exports.add(router);
         session.add(router);
         new PasswordRoutes(bus, hasher, access).add(router);
-        new SecondFactorRoutes(bus, new PasswordConfirmation(bus, hasher), access).add(router);
+        var passwords = new PasswordConfirmation(bus, hasher);
+        new SecondFactorRoutes(bus, passwords, access).add(router);
+        new BackupRoutes(bus, passwords, access).add(router);
         oidc.add(router);
         health.add(router);
         devices.add(router);

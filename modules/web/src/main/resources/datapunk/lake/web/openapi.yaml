@@ -65,6 +65,8 @@ tags:
     description: Authentication and sessions.
   - name: accounts
     description: The members of the lake.
+  - name: backups
+    description: The second place, the recovery key and verification. Administrator only.
   - name: operation
     description: Health, monitoring, indexes and the cache.
 paths:
@@ -6211,6 +6213,204 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/IndexJob'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/backups:
+    get:
+      tags: [backups]
+      operationId: readBackups
+      x-access: owner
+      summary: Show the second place, the last backup, its verification and a running job.
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/disks:
+    get:
+      tags: [backups]
+      operationId: listBackupDisks
+      x-access: owner
+      summary: List the mounted disks, except the one with the data folder.
+      responses:
+        '200':
+          description: The disks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupDisks'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/disk:
+    put:
+      tags: [backups]
+      operationId: chooseBackupDisk
+      x-access: owner
+      summary: Make a listed disk the second place.
+      description: >-
+        Its first backup starts once the recovery key is confirmed. Errors are `backup-disk-unknown`, `backup-place-unusable`,
+        `lake-open` and, if `lake.backup.folder` is set, `backup-place-configured`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id]
+              properties:
+                id: {type: string}
+                current: {$ref: '#/components/schemas/BackupConfirmation'}
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/bucket:
+    put:
+      tags: [backups]
+      operationId: chooseBackupBucket
+      x-access: owner
+      summary: Test a bucket, and make it the second place.
+      description: >-
+        Its keys are never returned. Errors are those of a disk, `backup-bucket-invalid` and `address-forbidden`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupBucket'}
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/decline:
+    post:
+      tags: [backups]
+      operationId: declineBackupPlace
+      x-access: owner
+      summary: Do without a second place. The backups in a chosen one stay there.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                current: {$ref: '#/components/schemas/BackupConfirmation'}
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/key:
+    post:
+      tags: [backups]
+      operationId: showRecoveryKey
+      x-access: owner
+      summary: Show the recovery key, which is created if there is none.
+      description: >-
+        An open lake refuses with `lake-open`.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                current: {$ref: '#/components/schemas/BackupConfirmation'}
+      responses:
+        '200':
+          description: The key.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryKey'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/key/confirm:
+    post:
+      tags: [backups]
+      operationId: confirmRecoveryKey
+      x-access: owner
+      summary: Confirm the recovery key by sending it back. Another key gives `backup-key-wrong`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecoveryKey'}
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/folders:
+    get:
+      tags: [backups]
+      operationId: listBackupFolders
+      x-access: owner
+      summary: List the folders and files that were imported in place.
+      responses:
+        '200':
+          description: The folders, the largest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupFolders'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [backups]
+      operationId: excludeBackupFolder
+      x-access: owner
+      summary: Leave a listed folder out of backups, or include it again.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [path, excluded]
+              properties:
+                path: {type: string}
+                excluded: {type: boolean}
+      responses:
+        '200':
+          description: The folders, the largest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupFolders'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/backups/jobs:
+    post:
+      tags: [backups]
+      operationId: startBackupJob
+      x-access: owner
+      summary: Start a backup or a verification, which continues after the response.
+      description: >-
+        The response is 409 `backup-busy` while one is running, and 409 `backup-none` if there is nothing to verify.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [job]
+              properties:
+                job: {type: string, enum: [backup, verify]}
+      responses:
+        '200':
+          description: The state of backups.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/alerts:
     get:
       tags: [operation]
@@ -7283,12 +7483,115 @@ components:
         title: {type: string}
         detail: {type: string}
         advice: {type: string, description: What to do.}
+    BackupConfirmation:
+      type: string
+      description: >-
+        The password or the access token. A session needs it unless it began with a link in the last 15 minutes; otherwise
+        the response is 403 `sign-in-stale`.
+    BackupBucket:
+      type: object
+      additionalProperties: false
+      required: [url, accessKey, secretKey]
+      properties:
+        url: {type: string, description: 'Such as `s3://bucket/prefix`.'}
+        accessKey: {type: string}
+        secretKey: {type: string}
+        endpoint: {type: string, description: 'Such as `https://s3.example.com`. Leave it out for the provider''s own servers.'}
+        region: {type: string}
+        current: {$ref: '#/components/schemas/BackupConfirmation'}
+    BackupDisk:
+      type: object
+      required: [id, mount, folder, type, freeBytes, totalBytes, writable]
+      properties:
+        id: {type: string}
+        mount: {type: string}
+        folder: {type: string, description: Where its backups would be.}
+        type: {type: string, description: Its file system.}
+        freeBytes: {type: integer}
+        totalBytes: {type: integer}
+        writable: {type: boolean}
+    BackupDisks:
+      type: object
+      required: [disks]
+      properties:
+        disks: {type: array, items: {$ref: '#/components/schemas/BackupDisk'}}
+    BackupFolders:
+      type: object
+      required: [folders]
+      properties:
+        folders:
+          type: array
+          items:
+            type: object
+            required: [path, files, bytes, excluded]
+            properties:
+              path: {type: string}
+              files: {type: integer}
+              bytes: {type: integer}
+              excluded: {type: boolean}
+    BackupStatus:
+      type: object
+      required: [place, declined, nightly, keyConfirmed, last, verification, running, problem, concerns]
+      properties:
+        place:
+          type: [object, 'null']
+          description: Where nightly backups go, if not into the data folder.
+          required: [location, configured]
+          properties:
+            location: {type: string, description: A path or a URL.}
+            configured: {type: boolean, description: 'Whether `lake.backup.folder` names it, so that it cannot be changed here.'}
+        declined: {type: boolean, description: Whether the administrator wants no second place.}
+        nightly: {type: boolean}
+        keyConfirmed: {type: boolean}
+        last:
+          type: [object, 'null']
+          description: The newest backup in the second place, or else in the data folder.
+          required: [location, made, encrypted, bytes, points, files, folderFiles, leftOutFiles, missingFiles, missing, unlocatedImports, settings]
+          properties:
+            location: {type: string}
+            made: {type: string, format: date-time}
+            encrypted: {type: boolean}
+            bytes: {type: integer}
+            points: {type: integer}
+            files: {type: integer, description: Files that are kept in the lake.}
+            folderFiles: {type: integer, description: Files from folders that were imported in place.}
+            leftOutFiles: {type: integer}
+            missingFiles: {type: integer, description: Files that could not be read.}
+            missing: {type: array, items: {type: string}, description: The paths of the first of those.}
+            unlocatedImports: {type: integer, description: Imports whose files were still being processed and are missing too.}
+            settings: {type: boolean, description: 'Whether it has the settings and `connections.key`.'}
+        verification:
+          type: [object, 'null']
+          required: [time, location, files, problem]
+          properties:
+            time: {type: string, format: date-time}
+            location: {type: string}
+            files: {type: integer}
+            problem: {type: [string, 'null'], description: Why it failed.}
+        running:
+          type: [object, 'null']
+          required: [job, step, bytes, totalBytes]
+          properties:
+            job: {type: string, enum: [backup, verify]}
+            step: {type: string, enum: [waiting, database, files]}
+            bytes: {type: integer}
+            totalBytes: {type: integer, description: 0 if the size of the step is unknown.}
+        problem: {type: [string, 'null'], description: Why the last backup failed or the next one will.}
+        concerns:
+          type: array
+          description: Why the component `backups` is degraded, the most urgent first.
+          items: {type: string, enum: [failed, unverified, incomplete, unencrypted, unconfirmed, single]}
+    RecoveryKey:
+      type: object
+      required: [key]
+      properties:
+        key: {type: string}
     AlertRuleName:
       type: string
       description: More may be added.
       enum: [database-down, quorum-lost, disk-filling, backup-overdue, archive-failing, certificate-expiring, device-silent, live-rejects,
         import-failed, import-stuck, import-rejects, consumer-lagging, replica-lagging, replica-down, shard-unreachable,
-        connection-failing, export-due]
+        connection-failing, export-due, backup-incomplete, backup-unverified, backup-key-unconfirmed, backup-single]
     AlertRule:
       type: object
       required: [rule, enabled, threshold, unit, default, min, max, condition]

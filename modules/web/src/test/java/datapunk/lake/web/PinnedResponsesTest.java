@@ -6,6 +6,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.alerts.AlertApi;
+import datapunk.lake.bus.backup.BackupApi;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cluster.ClusterApi;
 import datapunk.lake.bus.connections.ConnectionsApi;
@@ -74,6 +75,7 @@ class PinnedResponsesTest {
             AccountApi.class,
             AlertApi.class,
             AnswersApi.class,
+            BackupApi.class,
             BookingApi.class,
             BrowseApi.class,
             CacheApi.class,

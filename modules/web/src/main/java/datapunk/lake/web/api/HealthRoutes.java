@@ -77,7 +77,16 @@ public final class HealthRoutes {
 
     /** The details name servers, folders and other accounts. */
     private JsonObject json(Health health, Caller caller) {
-        return RecordJson.write(caller.owner().equals(owner) ? health : new Health(health.status(), List.of()));
+        return RecordJson.write(caller.owner().equals(owner) ? health : new Health(judgeForMember(health), List.of()));
+    }
+
+    /** Backups are degraded in every new lake, which affects nothing that a member does or could fix. */
+    private static Status judgeForMember(Health health) {
+        List<String> amiss = health.parts().stream()
+                .filter(part -> part.status() != Status.UP)
+                .map(PartHealth::name)
+                .toList();
+        return health.status() == Status.DEGRADED && amiss.equals(List.of("backups")) ? Status.UP : health.status();
     }
 
     private void metrics(RoutingContext ctx) {

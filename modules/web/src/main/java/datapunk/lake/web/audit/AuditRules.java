@@ -103,6 +103,15 @@ final class AuditRules {
             on("PATCH /api/immich", AuditAction.IMMICH_SEARCH_ENABLED).when(isTrue("smartSearch")),
             on("PATCH /api/immich", AuditAction.IMMICH_SEARCH_DISABLED)
                     .when(isTrue("smartSearch").negate()),
+            on("PUT /api/backups/disk", AuditAction.BACKUP_DISK_CHOSEN),
+            on("PUT /api/backups/bucket", AuditAction.BACKUP_BUCKET_CHOSEN).withSubject(AuditRules::readHost),
+            on("POST /api/backups/decline", AuditAction.BACKUP_PLACE_DECLINED),
+            on("PATCH /api/backups/folders", AuditAction.BACKUP_FOLDER_EXCLUDED).when(isTrue("excluded")),
+            on("PATCH /api/backups/folders", AuditAction.BACKUP_FOLDER_INCLUDED)
+                    .when(isTrue("excluded").negate()),
+            on("POST /api/backups/jobs", AuditAction.BACKUP_JOB_STARTED).withSubject(field("job")),
+            on("POST /api/backups/key", AuditAction.RECOVERY_KEY_SHOWN),
+            on("POST /api/backups/key/confirm", AuditAction.RECOVERY_KEY_CONFIRMED),
             on("POST /api/folders", AuditAction.FOLDER_WATCHED),
             on("DELETE /api/folders", AuditAction.FOLDER_UNWATCHED));
 

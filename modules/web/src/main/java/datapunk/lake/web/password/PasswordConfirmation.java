@@ -11,12 +11,19 @@ import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.request.BodyFields;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /** Confirms that a signed-in caller knows the account's password or its access token. */
 public record PasswordConfirmation(Bus bus, PasswordHasher hasher) {
+    /** The field of a request that holds the password or the token. */
+    public static final String CURRENT = "current";
+
+    private static final Fault UNCONFIRMED = Fault.user(
+            "sign-in-stale",
+            "To confirm that it is you, send your current password or your access token in \"current\".");
     private static final Fault WRONG =
             Fault.user("password-wrong", "The current password or access token is wrong. Nothing was changed.");
 
@@ -35,6 +42,16 @@ public record PasswordConfirmation(Bus bus, PasswordHasher hasher) {
                     }
                     return Done.DONE;
                 });
+    }
+
+    /** Checks the field {@link #CURRENT}, which a token or a recent sign-in by link may omit; fault {@code sign-in-stale}. */
+    public Future<Done> requireUnlessRecent(RoutingContext ctx, BodyFields body) {
+        return body.find(CURRENT, String.class)
+                .map(current -> require(ctx, current))
+                .orElseGet(() -> readStatus(Caller.of(ctx))
+                        .compose(status -> status.confirmed()
+                                ? Future.succeededFuture(Done.DONE)
+                                : Future.failedFuture(UNCONFIRMED.exception())));
     }
 
     /** Reads the caller's password, and whether the caller may change it without knowing it. */

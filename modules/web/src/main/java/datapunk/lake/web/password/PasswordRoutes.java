@@ -1,7 +1,6 @@
 package datapunk.lake.web.password;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.account.PasswordApi;
 import datapunk.lake.bus.store.audit.AuditAction;
@@ -20,10 +19,7 @@ import java.util.function.Supplier;
 /** Lets an account set, change and remove its password. A stolen session alone can do none of these for long. */
 public final class PasswordRoutes {
     private static final String PATH = "/api/password";
-    private static final String CURRENT = "current";
-    private static final Fault UNCONFIRMED = Fault.user(
-            "sign-in-stale",
-            "To confirm that it is you, send your current password or your access token in \"current\".");
+    private static final String CURRENT = PasswordConfirmation.CURRENT;
     private static final Fault OPEN = Fault.user(
             "lake-open",
             "An open lake (lake.open, --open or the demo) has no sign-in, so it cannot have passwords. Restart it without that setting.");
@@ -64,16 +60,10 @@ public final class PasswordRoutes {
             throw OPEN.exception();
         }
         Caller caller = Caller.of(ctx);
-        Future<Done> confirmed = body.find(CURRENT, String.class)
-                .map(current -> confirmation.require(ctx, current))
-                .orElseGet(() -> confirmation
-                        .readStatus(caller)
-                        .compose(status -> status.confirmed()
-                                ? Future.succeededFuture(Done.DONE)
-                                : Future.failedFuture(UNCONFIRMED.exception())));
         Responses.reply(
                 ctx,
-                confirmed
+                confirmation
+                        .requireUnlessRecent(ctx, body)
                         .compose(_ -> newHash.get())
                         .compose(hash -> store(ctx, hash))
                         .compose(_ -> describe(caller)));
