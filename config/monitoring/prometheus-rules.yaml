@@ -10,7 +10,8 @@ groups:
           summary: "The lake at {{ $labels.instance }} does not answer."
           description: Run ./lake status and ./lake logs on that host.
       - alert: LakeComponentDown
-        expr: lake_part_up == 0
+        # Backups are degraded in every new lake. The lake has alerts of its own for them.
+        expr: lake_part_up{part!="backups"} == 0
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.bus.monitor.MonitorApi.Metric;
+import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi;
 import java.io.IOException;
@@ -84,6 +87,19 @@ class ImportAlertsIT extends AlertTestCase {
         load(lake, "Records.json", records(2024), Ledger.Status.DONE);
         assertEquals(List.of("A new export of Appointments is due"), lake.titles());
         assertEquals(List.of("firing export-due"), inbox.received(lake));
+    }
+
+    @Test
+    void onlyALakeThatHasHadDataForAWeekIsRemindedOfASecondPlace() throws IOException {
+        var single = Metric.of("lake_backup_second_place_missing", 1);
+        lake.ask(MonitorApi.REPORT, new Report("backups", MonitorApi.Status.DEGRADED, "", List.of(single)));
+        lake.setThreshold("backup-single", 0);
+        assertEquals(List.of(), lake.titles(), "an empty lake has nothing to lose");
+
+        lake.setThreshold("backup-single", 7);
+        load(lake, "track.gpx", gpx(3, 0), Ledger.Status.DONE);
+        assertEquals(List.of(), lake.titlesAfter(Duration.ofDays(6)));
+        assertEquals(List.of("Your data is on one disk only"), lake.titlesAfter(Duration.ofDays(2)));
     }
 
     private static String records(int year) {

@@ -4,20 +4,28 @@ import datapunk.lake.alerts.rule.Finding;
 import datapunk.lake.alerts.rule.Verdict;
 import datapunk.lake.bus.alerts.AlertParameters;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.pg.Queries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
-/** Nightly backups and the archive for point-in-time recovery. */
+/** Backups and the archive for point-in-time recovery. */
 final class BackupChecks {
     /** A machine that was off at night gets this long to catch up, unless its attempt has already failed. */
     private static final Duration CATCH_UP = Duration.ofHours(2);
 
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final Duration BASE_BACKUP_AGE = Duration.ofDays(2);
+
+    private static final String MISSING_FILES = "lake_backup_missing_files";
+    private static final String VERIFY_FAILED = "lake_backup_verify_failed";
+    private static final String KEY_UNCONFIRMED = "lake_backup_key_unconfirmed";
+    private static final String SINGLE = "lake_backup_second_place_missing";
 
     private BackupChecks() {}
 
@@ -33,8 +41,51 @@ final class BackupChecks {
         AlertParameters facts = time(reports, "lake_backup_last_timestamp_seconds")
                 .map(last -> AlertParameters.NONE.with("last", last.toString()))
                 .orElse(AlertParameters.NONE);
-        Duration delay = reports.is("backups", Status.UP) ? CATCH_UP : AFTER_FAILURE;
+        Duration delay = hasFailed(reports) ? AFTER_FAILURE : CATCH_UP;
         return Verdict.of(true, Finding.after(delay, "", facts).firingIf(overdue > threshold.toSeconds()));
+    }
+
+    /** A failure is certain only if nothing else explains why backups are not up. */
+    private static boolean hasFailed(PartReports reports) {
+        return !reports.is("backups", Status.UP)
+                && Stream.of(MISSING_FILES, VERIFY_FAILED, KEY_UNCONFIRMED, SINGLE)
+                        .allMatch(metric -> reports.value(metric).orElse(0) == 0);
+    }
+
+    static Verdict incomplete(PartReports reports, Duration threshold) {
+        return judge(
+                reports,
+                MISSING_FILES,
+                files -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE.with("files", files))));
+    }
+
+    static Verdict unverified(PartReports reports, Duration threshold) {
+        return judge(reports, VERIFY_FAILED, _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
+    }
+
+    static Verdict unconfirmed(PartReports reports, Duration threshold) {
+        return judge(
+                reports, KEY_UNCONFIRMED, _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
+    }
+
+    /** The age of the data is read from the database, so that it also counts on a machine that is often off. */
+    static Verdict single(PartReports reports, Queries queries, Instant addedBefore) {
+        return judge(reports, SINGLE, _ -> {
+            List<Instant> first = queries.list(
+                            "first_data", row -> row.getOffsetDateTime(0).toInstant())
+                    .await();
+            return Verdict.of(
+                    first.stream().anyMatch(addedBefore::isAfter), Finding.immediate("", AlertParameters.NONE));
+        });
+    }
+
+    /** Judges a metric that is 0 while all is well. Another process than the leader may see another data folder. */
+    private static Verdict judge(PartReports reports, String metric, LongFunction<Verdict> problem) {
+        OptionalDouble value = reports.value(metric);
+        if (value.isEmpty() || reports.value("lake_backup_leader").orElse(1) == 0) {
+            return new Verdict.Unknown();
+        }
+        return value.getAsDouble() > 0 ? problem.apply((long) value.getAsDouble()) : Verdict.CLEAR;
     }
 
     static Verdict archive(PartReports reports, Duration threshold, Instant now) {

@@ -12,6 +12,7 @@ import java.util.Map;
 
 /** Runs the check of a rule. Some checks remember their last result. Blocks; for one thread. */
 public final class Checks {
+    private final Queries queries;
     private final ImportChecks imports;
     private final DeviceChecks devices;
     private final ConsumerCheck consumers;
@@ -26,7 +27,7 @@ public final class Checks {
      * @param owner whose imports, devices and sources are checked
      */
     public Checks(Bus bus, Queries.Runner reads, Owner owner, Host host) {
-        var queries = new Queries(reads, Checks.class);
+        this.queries = new Queries(reads, Checks.class);
         this.imports = new ImportChecks(queries, owner);
         this.devices = new DeviceChecks(queries, owner);
         this.consumers = new ConsumerCheck(queries);
@@ -60,6 +61,10 @@ public final class Checks {
             case QUORUM_LOST -> replicas.quorumLost(reports, Duration.ofMinutes(threshold));
             case DISK_FILLING -> host.disks(threshold);
             case BACKUP_OVERDUE -> BackupChecks.nightly(reports, Duration.ofHours(threshold));
+            case BACKUP_INCOMPLETE -> BackupChecks.incomplete(reports, Duration.ofMinutes(threshold));
+            case BACKUP_UNVERIFIED -> BackupChecks.unverified(reports, Duration.ofMinutes(threshold));
+            case BACKUP_KEY_UNCONFIRMED -> BackupChecks.unconfirmed(reports, Duration.ofHours(threshold));
+            case BACKUP_SINGLE -> BackupChecks.single(reports, queries, now.minus(Duration.ofDays(threshold)));
             case ARCHIVE_FAILING -> BackupChecks.archive(reports, Duration.ofMinutes(threshold), now);
             case CERTIFICATE_EXPIRING -> host.certificate(reports, Duration.ofDays(threshold));
             case DEVICE_SILENT -> devices.silent(Duration.ofHours(threshold), now);

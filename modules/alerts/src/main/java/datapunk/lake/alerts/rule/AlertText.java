@@ -72,18 +72,6 @@ public final class AlertText {
 
     private static Text lakeTemplate(Rule rule, AlertParameters facts) {
         return switch (rule) {
-            case BACKUP_OVERDUE ->
-                new Text(
-                        "The nightly backup is overdue",
-                        facts.texts().containsKey("last") ? "The latest backup is from {last}." : "There is no backup.",
-                        "Check that the backup folder is available and has space. For the cause, run: {lake} status");
-            case ARCHIVE_FAILING ->
-                new Text(
-                        facts.numbers().containsKey("waiting_mb") ? "Archiving is failing" : "Base backups are failing",
-                        facts.numbers().containsKey("waiting_mb")
-                                ? "{waiting_mb} MB of changes are waiting, and will fill the database's disk."
-                                : "The archive has no base backup from the last two days.",
-                        "Check that the archive is available and has space. For the cause, run: {lake} status");
             case DEVICE_SILENT ->
                 new Text(
                         "{name} has stopped sending",
@@ -115,6 +103,45 @@ public final class AlertText {
                         "Derived data is out of date: {consumer}",
                         "Recent data is stored, but has not been processed.",
                         "Look for event=consumer-failed in the log, and restart the lake. For details, run: {lake} status");
+            default -> backupTemplate(rule, facts);
+        };
+    }
+
+    private static Text backupTemplate(Rule rule, AlertParameters facts) {
+        return switch (rule) {
+            case BACKUP_OVERDUE ->
+                new Text(
+                        "The nightly backup is overdue",
+                        facts.texts().containsKey("last") ? "The latest backup is from {last}." : "There is no backup.",
+                        "Check that its disk or bucket is available and has space. For the cause, run: {lake} status");
+            case ARCHIVE_FAILING ->
+                new Text(
+                        facts.numbers().containsKey("waiting_mb") ? "Archiving is failing" : "Base backups are failing",
+                        facts.numbers().containsKey("waiting_mb")
+                                ? "{waiting_mb} MB of changes are waiting, and will fill the database's disk."
+                                : "The archive has no base backup from the last two days.",
+                        "Check that the archive is available and has space. For the cause, run: {lake} status");
+            case BACKUP_INCOMPLETE ->
+                new Text(
+                        "The latest backup is incomplete",
+                        "It lacks " + amount(facts.numbers().getOrDefault("files", 0L), "files")
+                                + " that could not be read.",
+                        "Connect their disk, or leave their folder out. Settings › Backup lists them.");
+            case BACKUP_UNVERIFIED ->
+                new Text(
+                        "A backup could not be verified",
+                        "It may be damaged, so a restore could fail.",
+                        "Make a new backup and verify it. For the cause, run: {lake} status");
+            case BACKUP_KEY_UNCONFIRMED ->
+                new Text(
+                        "The recovery key is not confirmed",
+                        "Without a copy of it, encrypted backups cannot be restored.",
+                        "Save and confirm it in Settings › Backup, or run: {lake} backup --confirm-key");
+            case BACKUP_SINGLE ->
+                new Text(
+                        "Your data is on one disk only",
+                        "If that disk fails, the data and its backups are lost.",
+                        "In Settings › Backup, choose another disk or a bucket, or decline a second place.");
             default -> peerTemplate(rule, facts);
         };
     }

@@ -12,6 +12,10 @@ public enum Rule {
     QUORUM_LOST("minutes", 1, 0, 1440, "No synchronous standby has confirmed writes for %s."),
     DISK_FILLING("percent", 90, 1, 99, "A disk that the lake uses is at least %s full."),
     BACKUP_OVERDUE("hours", 6, 1, 8760, "The nightly backup is more than %s late."),
+    BACKUP_INCOMPLETE("minutes", 1, 0, 10_080, "The latest backup has lacked files for %s."),
+    BACKUP_UNVERIFIED("minutes", 1, 0, 10_080, "The last verification of a backup failed %s ago."),
+    BACKUP_KEY_UNCONFIRMED("hours", 1, 0, 720, "Backups have needed the unconfirmed recovery key for %s."),
+    BACKUP_SINGLE("days", 7, 0, 365, "The lake has had data for %s, and no backup in a second place."),
     ARCHIVE_FAILING("minutes", 15, 0, 1440, "Changes have waited %s to be archived, or base backups have stopped."),
     CERTIFICATE_EXPIRING(
             "days", 14, 1, 365, "The TLS certificate expires within %s, and is in the last fifth of its validity."),

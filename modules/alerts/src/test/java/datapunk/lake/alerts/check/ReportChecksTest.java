@@ -50,6 +50,34 @@ class ReportChecksTest {
     }
 
     @Test
+    void backupsThatAreDegradedForAnotherReasonStillGetTimeToCatchUp() {
+        Metric late = Metric.of("lake_backup_overdue_seconds", 3 * 86_400);
+        Metric single = Metric.of("lake_backup_second_place_missing", 1);
+        assertEquals(
+                Optional.of(Duration.ofHours(2)),
+                only(BackupChecks.nightly(report("backups", Status.DEGRADED, late, single), THRESHOLD))
+                        .delay());
+    }
+
+    @Test
+    void eachFlawOfABackupHasItsOwnRule() {
+        PartReports reports = report(
+                "backups",
+                Status.DEGRADED,
+                Metric.of("lake_backup_missing_files", 1618),
+                Metric.of("lake_backup_verify_failed", 0),
+                Metric.of("lake_backup_key_unconfirmed", 1));
+        Finding incomplete = only(BackupChecks.incomplete(reports, THRESHOLD));
+        assertEquals(
+                "It lacks 1,618 files that could not be read.",
+                AlertText.of(Rule.BACKUP_INCOMPLETE, incomplete.parameters()).detail());
+        assertEquals(Verdict.CLEAR, BackupChecks.unverified(reports, THRESHOLD));
+        assertEquals(
+                Optional.of(THRESHOLD),
+                only(BackupChecks.unconfirmed(reports, THRESHOLD)).delay());
+    }
+
+    @Test
     void anOldBaseBackupFiresUnlessANewOneIsRunning() {
         Metric[] metrics = {
             Metric.of("lake_archive_waiting_bytes", 0),
