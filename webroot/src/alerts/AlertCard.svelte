@@ -17,6 +17,7 @@
     'import-failed': 'add', 'import-stuck': 'add', 'import-rejects': 'add', 'device-silent': 'devices', 'live-rejects': 'devices',
     'quorum-lost': 'cluster', 'replica-lagging': 'cluster', 'replica-down': 'cluster', 'shard-unreachable': 'cluster',
     'connection-failing': 'settings', 'export-due': 'sources',
+    'backup-overdue': 'settings', 'backup-incomplete': 'settings', 'backup-unverified': 'settings', 'backup-key-unconfirmed': 'settings', 'backup-single': 'settings',
   }
   const SILENCES = { hour: 60, day: 1440, week: 10_080 } as const
   const s = w.settings.alerts
@@ -42,7 +43,7 @@
     <p class="dim small">{status} · {s.since(dateTime(alert.started))}</p>
     <p class="text">{words.detail(readFacts(alert))} {words.advice}</p>
     <div class="tools">
-      <a class="button" href={formatRoute(page === 'devices' ? { page, id: alert.parameters.device } : page === 'settings' ? { page, id: 'connections' } : { page })} aria-label="{s.details}: {title}">{s.details}</a>
+      <a class="button" href={formatRoute(page === 'devices' ? { page, id: alert.parameters.device } : page === 'settings' ? { page, id: alert.rule === 'connection-failing' ? 'connections' : 'backup' } : { page })} aria-label="{s.details}: {title}">{s.details}</a>
       {#if firing}
         <button class="button plain" aria-label="{s.dismiss}: {title}" onclick={() => mute()}>{s.dismiss}</button>
         <span class="silence" role="group" aria-label="{s.silence}: {title}">

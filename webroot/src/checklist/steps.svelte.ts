@@ -1,8 +1,8 @@
 import { setChecklistDismissed } from '../api/accounts'
+import { backupStatus } from '../api/backups'
 import { listConnections } from '../api/connections'
 import { passwordStatus } from '../api/password'
-import { metrics } from '../api/settings'
-import { parseMetrics } from '../logic/metrics'
+import { isSetUpStep } from '../logic/health'
 import { devices } from '../state/devices.svelte'
 import { imports } from '../state/imports.svelte'
 import { lake } from '../state/lake.svelte'
@@ -44,7 +44,7 @@ class Checklist {
       { key: 'phone', href: '#/devices', isDone: !!devices.all?.some((device) => device.own && device.lastMessage) },
       { key: 'connections', href: '#/settings/connections', isDone: hasConnection },
     ]
-    return lake.isOwner ? [...steps, { key: 'backup', href: '#/settings/data', isDone: hasBackup }] : steps
+    return lake.isOwner ? [...steps, { key: 'backup', href: '#/settings/backup', isDone: hasBackup }] : steps
   }
 
   get isFinished(): boolean {
@@ -57,14 +57,14 @@ class Checklist {
 
   /** A failure is not reported, because nobody asked for the checklist. It keeps its last state. */
   async load(): Promise<void> {
-    const asked = Promise.all([lake.session?.open ? undefined : passwordStatus(), listConnections(), lake.isOwner ? metrics() : ''])
+    const asked = Promise.all([lake.session?.open ? undefined : passwordStatus(), listConnections(), lake.isOwner ? backupStatus().catch(() => undefined) : undefined])
     const found = await asked.catch(() => undefined)
     if (!found) return
-    const [password, { connections }, numbers] = found
+    const [password, { connections }, backups] = found
     this.#facts = {
       hasPassword: !!password?.changed,
       hasConnection: connections.some(({ synced, state }) => synced && state !== 'removed'),
-      hasBackup: !!parseMetrics(numbers).get('lake_backups_outside_data_folder'),
+      hasBackup: !!backups && !backups.concerns.some(isSetUpStep),
     }
   }
 

@@ -9,6 +9,8 @@ const health = (...amiss: string[]): Health => ({
 
 test('nothing is said while all is well', () => expect(matterOf(health())).toBeUndefined())
 test('only the most important thing is said', () => expect(matterOf(health('redis', 'backups', 'postgres'))).toBe('postgres'))
+test('backups that are not set up yet are no fault', () =>
+  expect([matterOf(health('backups'), 'single'), matterOf(health('backups', 'redis'), 'unconfirmed'), matterOf(health('backups', 'redis'), 'failed')]).toEqual([undefined, 'redis', 'backups']))
 test('a part without words of its own is still noticed', () => expect(matterOf(health('cache'))).toBe('other'))
 test('a lake that does not answer is away', () => expect(matterOf(undefined)).toBe('away'))
 test('a member learns only whether something is wrong', () => expect([matterOf({ status: 'up', parts: [] }), matterOf({ status: 'down', parts: [] })]).toEqual([undefined, 'withheld']))

@@ -50,8 +50,8 @@ const RECENT_DAYS = 7
 export const pickStartPage = (chosen: StartPage | undefined, lastDays: (DayNumber | undefined)[], today: DayNumber): StartPage =>
   chosen ?? (lastDays.some((day) => day !== undefined && day >= today - RECENT_DAYS) ? 'today' : 'life')
 
-/** The groups of the settings page. Sharing has a page of its own. */
-export const SETTINGS_GROUPS = ['general', 'history', 'connections', 'sharing', 'data', 'account'] as const
+/** The groups of the settings page. Sharing has a page of its own, and only the administrator has Backup. */
+export const SETTINGS_GROUPS = ['general', 'history', 'connections', 'sharing', 'data', 'backup', 'account'] as const
 export type SettingsGroup = (typeof SETTINGS_GROUPS)[number]
 
 const GROUPS_OF_PAGES: Partial<Record<Page, SettingsGroup>> = { about: 'general', devices: 'connections', sharing: 'sharing', zones: 'sharing', sessions: 'account', audit: 'account' }

@@ -13,7 +13,7 @@
     if (router.route.page === 'browse' && availableTopics.all.length > 1) return { title: w.pages.browse, links: availableTopics.all.map((id) => linkTo({ page: 'browse', id })) }
     const shown = findSettingsGroup(router.route)
     if (shown) {
-      const links = SETTINGS_GROUPS.map((group) => ({ name: w.navigation.groups[group], href: group === 'sharing' ? href(group) : href('settings', group), isCurrent: group === shown }))
+      const links = SETTINGS_GROUPS.filter((group) => lake.isOwner || group !== 'backup').map((group) => ({ name: w.navigation.groups[group], href: group === 'sharing' ? href(group) : href('settings', group), isCurrent: group === shown }))
       return { title: w.pages.settings, links }
     }
     return lake.isOwner && isSystemPage(router.route.page) ? { title: w.navigation.administration, links: ['status' as const, ...SYSTEM_PAGES].map((page) => linkTo({ page })) } : undefined

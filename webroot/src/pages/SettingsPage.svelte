@@ -1,19 +1,19 @@
 <script lang="ts">
-  import { command } from '../api/command'
+  import { backupStatus } from '../api/backups'
   import * as api from '../api/lake'
   import { type Carried, carried, corrections, type Device, devices, type MadeCorrection } from '../api/settings'
   import type { Browser } from '../api/types'
   import ModelSettings from '../ask/ModelSettings.svelte'
+  import BackupSettings from '../backup/BackupSettings.svelte'
   import ChecklistSettings from '../checklist/ChecklistSettings.svelte'
   import Connections from '../connections/Connections.svelte'
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
-  import { matterOf } from '../logic/health'
+  import { isSetUpStep, matterOf } from '../logic/health'
   import { describeKinds, moveToPlaces, PLACE_RECORD_KINDS, separateAlbums } from '../logic/kinds'
   import { findSettingsGroup } from '../logic/navigation'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
-  import StatusText from '../parts/StatusText.svelte'
   import PasswordSettings from '../password/PasswordSettings.svelte'
   import SecondFactorSettings from '../second-factor/SecondFactorSettings.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
@@ -37,6 +37,7 @@
   import { kinds } from '../state/kinds.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
+  import { Polled } from '../state/polled.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
 
@@ -49,7 +50,8 @@
     browsers: Browser[]
   }
   let loaded = $state.raw<Loaded | undefined>()
-  const group = $derived(findSettingsGroup(router.route) ?? 'general')
+  const wanted = $derived(findSettingsGroup(router.route) ?? 'general')
+  const group = $derived(wanted === 'backup' && !lake.isOwner ? 'general' : wanted)
   const showExport = (isOpen: boolean) => findSettingsGroup(router.route) === 'data' && router.updateOn('settings', { id: isOpen ? 'export' : 'data' })
 
   $effect(() => health.poll())
@@ -65,9 +67,16 @@
   }
 
   const life = $derived(lake.life)
-  const matter = $derived(health.asked ? matterOf(health.latest) : undefined)
-  const amiss = $derived(matter && s.matters[matter])
-  const backups = $derived(health.latest?.parts.find((p) => p.name === 'backups'))
+  const backups = new Polled(backupStatus, 5000)
+  const areBackupsDegraded = $derived(group === 'general' && !!health.latest?.parts.some((p) => p.name === 'backups' && p.status !== 'up'))
+  $effect(() => (areBackupsDegraded ? backups.poll() : undefined))
+  const concern = $derived(areBackupsDegraded ? (backups.error ? 'failed' : backups.latest?.concerns[0]) : undefined)
+  const setUpStep = $derived(concern && isSetUpStep(concern) ? s.backup.concerns[concern] : undefined)
+  const matter = $derived(health.asked ? matterOf(health.latest, concern) : undefined)
+  const amiss = $derived.by(() => {
+    if (matter !== 'backups') return matter && s.matters[matter]
+    return concern && { title: `*${s.backup.concerns[concern].title}*`, text: s.backup.concerns[concern].text, action: s.backup.open }
+  })
   const lastBackup = $derived.by(() => {
     const at = (health.metrics.get('lake_backup_last_timestamp_seconds') ?? 0) * 1000
     return at ? s.when(recentDay(at), clock(at)) : ''
@@ -77,7 +86,7 @@
   const parts = $derived(
     [['backups', s.facts.backup, s.facts.everyNight], ['derived', s.facts.derived, s.facts.upToDate]].flatMap(([name, title, well]) => {
       const part = health.latest?.parts.find((p) => p.name === name)
-      return part ? [{ title, state: part.status === 'up' ? well : s.facts.attention }] : []
+      return part ? [{ title, state: part.status === 'up' ? well : name === 'backups' && setUpStep ? s.backup.notSetUp : s.facts.attention }] : []
     }),
   )
 
@@ -108,8 +117,10 @@
     {#if matter && amiss?.action}
       <p class="actions">
         {#if matter === 'away'}<button class="button primary" onclick={() => void health.load()}>{amiss.action}</button>
-        {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/status'}>{amiss.action}</a>{/if}
+        {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : matter === 'backups' ? '#/settings/backup' : '#/status'}>{amiss.action}</a>{/if}
       </p>
+    {:else if setUpStep}
+      <p class="actions step" data-testid="backup-notice"><span>{setUpStep.text}</span><a class="button" href="#/settings/backup">{s.backup.setUp}</a></p>
     {/if}
   {:else}
     <h1>{w.navigation.groups[group]}</h1>
@@ -152,17 +163,10 @@
             <span>{s.originals} <span class="dim">{imports.originals.files ? s.originalsText(imports.originals.files, imports.originals.bytes) : s.originalsNone}</span></span>
             <a class="link" href="#/add">{s.show}</a>
           </div>
-          {#if backups}
-            <div class="line">
-              <span>{s.backups}
-                {#if lastBackup && backups.status === 'up'}<span class="dim">{s.backupsText(lastBackup, health.metrics.get('lake_backups') ?? 0, health.metrics.get('lake_backups_bytes') ?? 0)}</span>
-                {:else}<span class="dim"><StatusText detail={backups.detail} /></span>{/if}
-              </span>
-            </div>
-            {#if health.metrics.get('lake_backups_outside_data_folder') === 0}<p class="line small dim" data-testid="backup-hint"><span><Rich text={s.checklist.backupHint(command('backup'))} /></span></p>{/if}
-          {/if}
         </Section>
         <RemovedItems />
+      {:else if group === 'backup'}
+        <BackupSettings />
       {:else}
         <DisplayName />
         {#if lake.session && !lake.isOwner}
@@ -213,6 +217,11 @@
 <style>
   .unknown {
     visibility: hidden;
+  }
+
+  .step {
+    align-items: center;
+    column-gap: var(--s16);
   }
 
   .held {

@@ -27,7 +27,9 @@
   const title = $derived.by(() => {
     const latest = health.latest
     if (!latest) return health.asked ? s.away : `*${s.loading}*`
-    const worst = latest.parts.find((p) => p.status === 'down') ?? latest.parts.find((p) => p.status !== 'up')
+    const amiss = latest.parts.filter((p) => p.status !== 'up')
+    // Backups come last, because they are degraded in every new lake.
+    const worst = amiss.find((p) => p.status === 'down') ?? amiss.find((p) => p.name !== 'backups') ?? amiss[0]
     if (latest.status === 'up' || !worst) return s.well
     const inSentence = s.parts[worst.name]?.[1] ?? words(worst.name)
     return latest.status === 'down' ? s.down(inSentence) : s.degraded(inSentence)
@@ -66,7 +68,7 @@
           {#each health.latest?.parts ?? [] as p (p.name)}
             <li class="part {p.status}">
               {#if p.status === 'up'}<Check size={18} aria-label={s.status['up']} />{:else}<TriangleAlert size={18} aria-label={s.status[p.status]} />{/if}
-              <b>{#if p.name === 'cluster' || p.name === 'shards'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
+              <b>{#if p.name === 'cluster' || p.name === 'shards'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else if p.name === 'backups'}<a class="link" href="#/settings/backup">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
               <div class="dim" data-testid="detail"><StatusText detail={p.detail} /></div>
               <span class="num">{figures[p.name] ?? ''}</span>
             </li>

@@ -10,7 +10,7 @@ export const checklist: typeof english = {
     files: { name: 'Dateien importieren', text: 'Exporte, Fotos und Dokumente.' },
     phone: { name: 'Mit dem Handy aufzeichnen', text: 'Neue Tage kommen dann von selbst.' },
     connections: { name: 'E-Mails und Kalender abrufen', text: 'Neues kommt jede Stunde an.' },
-    backup: { name: 'Auf ein anderes Laufwerk sichern', text: 'Sonst bleiben die Sicherungen im Datenordner.' },
+    backup: { name: 'Auf ein anderes Laufwerk sichern', text: 'Wähle ein Laufwerk oder einen Bucket und bewahre den Schlüssel auf.' },
   },
   immich: 'Fotos in Immich?',
   done: 'erledigt',
@@ -19,6 +19,4 @@ export const checklist: typeof english = {
   isDismissed: 'Die Checkliste ist ausgeblendet.',
   isFinished: 'Du hast alle Schritte erledigt.',
   show: 'Checkliste einblenden',
-  backupHint: (backup) =>
-    `Damit die Daten einen Ausfall des Laufwerks überstehen, trage die Zeile *lake.backup.folder=* mit einem Ordner auf einem anderen Laufwerk in *lake.properties* im Datenordner ein. Starte den Server neu und führe für die erste Sicherung *${backup}* aus.`,
 }

@@ -1,3 +1,4 @@
+import { backup } from './de-backup'
 import { checklist } from './de-checklist'
 import { bytes, count, plural } from './format'
 import { cluster } from './de-cluster'
@@ -8,6 +9,7 @@ import { indexes } from './de-indexes'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
+  backup,
   checklist,
   deletion: {
     period: (from, to, zone) =>
@@ -105,7 +107,6 @@ export const settings: typeof import('./en-settings').settings = {
     away: { title: '*Der Server ist nicht erreichbar*', text: 'Möglicherweise startet er gerade, oder sein Computer ist im Ruhezustand. Es gehen keine Daten verloren.', action: 'Erneut versuchen' },
     postgres: { title: '*Die Datenbank ist nicht erreichbar*', text: 'Es gehen keine Daten verloren. Diese Seite aktualisiert sich, sobald die Datenbank wieder erreichbar ist.', action: 'Details anzeigen' },
     ingest: { title: '*Importe sind unterbrochen*', text: 'Sie werden so bald wie möglich automatisch fortgesetzt.', action: 'Importe anzeigen' },
-    backups: { title: '*Die letzte Sicherung ist fehlgeschlagen*', text: 'Alles andere funktioniert.', action: 'Details anzeigen' },
     derived: { title: '*Einige Tage sind nicht aktuell*', text: 'Neue Daten erscheinen noch nicht überall. Die Aktualisierung wird automatisch wiederholt.', action: 'Details anzeigen' },
     redis: { title: '*Redis ist nicht erreichbar*', text: 'Alles funktioniert, aber manche Seiten laden langsamer.', action: 'Details anzeigen' },
     withheld: { title: '*Der Server braucht Aufmerksamkeit*', text: 'Nur der Administrator kann die Details sehen.', action: '' },
@@ -168,8 +169,6 @@ export const settings: typeof import('./en-settings').settings = {
   originalsText: (files, size) => `${plural(files, 'Datei', 'Dateien')}, ${bytes(size)}`,
   originalsNone: 'noch keine',
   show: 'Anzeigen',
-  backups: 'Sicherungen',
-  backupsText: (last, n, size) => `zuletzt ${last}; ${plural(n, 'Sicherung', 'Sicherungen')}, ${bytes(size)}`,
 
   browsers: 'Anmeldung',
   thisBrowser: 'Dieser Browser',

@@ -9,6 +9,7 @@ export interface AlertFacts {
   free_mb: number
   hours_left?: number
   waiting_mb?: number
+  files: number
   device: string
   name: string
   last?: string
@@ -65,7 +66,35 @@ const rules: Record<Schemas['AlertRuleName'], RuleWords> = {
     when: 'Data has changed, and the nightly backup is this late.',
     title: () => 'The nightly backup is overdue',
     detail: (f) => (f.last ? `The latest backup is from ${dateTime(f.last)}.` : 'There is no backup.'),
-    advice: 'Check that the backup folder is available and has space.',
+    advice: 'Check that its disk or bucket is available and has space.',
+  },
+  'backup-incomplete': {
+    name: 'Backup incomplete',
+    when: 'The latest backup has lacked files for this long.',
+    title: () => 'The latest backup is incomplete',
+    detail: (f) => `It lacks ${plural(f.files, 'file')} that could not be read.`,
+    advice: 'Connect their disk, or leave their folder out of backups.',
+  },
+  'backup-unverified': {
+    name: 'Backup verification failed',
+    when: 'The last verification of a backup failed this long ago.',
+    title: () => 'A backup could not be verified',
+    detail: () => 'It may be damaged, so a restore could fail.',
+    advice: 'Make a new backup and verify it.',
+  },
+  'backup-key-unconfirmed': {
+    name: 'Recovery key unconfirmed',
+    when: 'Backups have needed the recovery key for this long, and it is not confirmed.',
+    title: () => 'The recovery key is not confirmed',
+    detail: () => 'Without a copy of it, encrypted backups cannot be restored.',
+    advice: 'Save the key somewhere other than the server, and confirm it.',
+  },
+  'backup-single': {
+    name: 'No second place',
+    when: 'The lake has had data for this long, and no backup in a second place.',
+    title: () => 'Your data is on one disk only',
+    detail: () => 'If that disk fails, the data and its backups are lost.',
+    advice: 'Choose another disk or a bucket, or decline a second place.',
   },
   'archive-failing': {
     name: 'Archive failing',

@@ -9,7 +9,7 @@ export const checklist = {
     files: { name: 'Import your files', text: 'Exports, photos and documents.' },
     phone: { name: 'Track your phone', text: 'New days then arrive by themselves.' },
     connections: { name: 'Sync email and calendar', text: 'New items arrive every hour.' },
-    backup: { name: 'Back up to another disk', text: 'By default, backups stay in the data folder.' },
+    backup: { name: 'Back up to another disk', text: 'Choose a disk or a bucket, and save your key.' },
   },
   immich: 'Photos in Immich?',
   done: 'done',
@@ -18,6 +18,4 @@ export const checklist = {
   isDismissed: 'The checklist is dismissed.',
   isFinished: 'You have completed all steps.',
   show: 'Show the checklist',
-  backupHint: (backup: string) =>
-    `To survive a disk failure, put the line *lake.backup.folder=* with a folder on another disk into *lake.properties* in the data folder. Restart the lake, and run *${backup}* for the first backup.`,
 }

@@ -1,3 +1,4 @@
+import { backup } from './en-backup'
 import { checklist } from './en-checklist'
 import { bytes, count, plural } from './format'
 import { cluster } from './en-cluster'
@@ -9,6 +10,7 @@ import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
 export const settings = {
+  backup,
   checklist,
   deletion: {
     period: (from: string, to: string, zone: string) =>
@@ -107,7 +109,6 @@ export const settings = {
     away: { title: '*The server is unavailable*', text: 'It may be starting up, or its computer may be asleep. No data is lost.', action: 'Try again' },
     postgres: { title: '*The database is unavailable*', text: 'No data is lost. This page updates automatically when the database is back.', action: 'View details' },
     ingest: { title: '*Imports are on hold*', text: 'They will resume automatically as soon as possible.', action: 'View imports' },
-    backups: { title: '*The last backup failed*', text: 'Everything else is working.', action: 'View details' },
     derived: { title: '*Some days are out of date*', text: 'Recently added data does not appear everywhere yet. The update is retried automatically.', action: 'View details' },
     redis: { title: '*Redis is unavailable*', text: 'Everything works, but some pages may load more slowly.', action: 'View details' },
     withheld: { title: '*The server needs attention*', text: 'Only the administrator can see the details.', action: '' },
@@ -170,8 +171,6 @@ export const settings = {
   originalsText: (files: number, size: number) => `${plural(files, 'file')}, ${bytes(size)}`,
   originalsNone: 'none yet',
   show: 'View',
-  backups: 'Backups',
-  backupsText: (last: string, n: number, size: number) => `latest ${last}; ${plural(n, 'backup')}, ${bytes(size)}`,
 
   browsers: 'Sign-in',
   thisBrowser: 'This browser',

@@ -13,6 +13,7 @@ import datapunk.lake.acceptance.support.ConnectionClient;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.Screen;
+import datapunk.lake.backup.key.KeyFile;
 import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -65,7 +66,7 @@ class ChecklistIT extends BrowserTestCase {
         list.getByText("Photos in Immich?").click();
         assertThat(session.page.locator("h2:text-is('Immich')")).isInViewport();
         session.go("#/life").awaitText("Back up to another disk").click();
-        assertThat(session.byTestId("backup-hint")).containsText("lake.backup.folder");
+        assertThat(session.byTestId("backup-place")).containsText("lake.backup.folder");
         session.screenshot("checklist-backup");
 
         session.go("#/life").awaitText("Choose a name and a password").click();
@@ -127,6 +128,8 @@ class ChecklistIT extends BrowserTestCase {
     }
 
     private void backUp() {
+        var key = new KeyFile(lake.dataFolder());
+        key.confirm(key.show());
         try (var program = new LakeProgram(lake.dataFolder(), lake.database().url())) {
             var result = program.run("backup", backups.toString());
             assertEquals(0, result.code(), result::toString);
@@ -134,9 +137,9 @@ class ChecklistIT extends BrowserTestCase {
         Await.until(
                 "the lake has seen the backup",
                 () -> new MemberLake(lake)
-                        .send(lake.token(), "GET", "/metrics", "")
+                        .send(lake.token(), "GET", "/api/backups", "")
                         .body()
-                        .contains("\nlake_backups_outside_data_folder 1"));
+                        .contains("\"concerns\":[]"));
     }
 
     @Test

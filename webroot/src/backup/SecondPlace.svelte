@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { type BackupStatus, chooseBucket, chooseDisk, declinePlace, listDisks } from '../api/backups'
+  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import Section from '../settings/Section.svelte'
+  import { Polled } from '../state/polled.svelte'
+  import { w } from '../words'
+  import { bytes } from '../words/format'
+  import { Attempt } from './attempt.svelte'
+  import BucketForm from './BucketForm.svelte'
+  import Failure from './Failure.svelte'
+  import type { Guard } from './IdentityDialog.svelte'
+
+  /** Where the nightly backups go. Disks are listed again and again, so that one appears when it is plugged in. */
+  let { status, guard, onchange }: { status: BackupStatus; guard: Guard; onchange: (status: BackupStatus) => void } = $props()
+  const s = w.settings.backup.place
+  const attempt = new Attempt()
+  const disks = new Polled(listDisks, 5000)
+  let isChanging = $state(false)
+  let isDeclining = $state(false)
+  let changeButton = $state<HTMLElement>()
+
+  const isDecided = $derived(!!status.place || status.declined)
+  const isChoosing = $derived(!isDecided || isChanging)
+
+  $effect(() => (isChoosing ? disks.poll() : undefined))
+
+  const choose = (request: (current?: string) => Promise<BackupStatus>) =>
+    attempt.run(async () => {
+      onchange(await guard(request))
+      isChanging = false
+      await tick()
+      changeButton?.focus()
+    })
+</script>
+
+<Section title={s.title}>
+  {#if isDecided}
+    <div class="line" data-testid="backup-place">
+      {#if status.place}<span><bdi>{status.place.location}</bdi> <span class="dim">{status.place.configured ? s.configured : ''}</span></span>
+      {:else}<span>{s.none} <span class="dim">{s.noneText}</span></span>{/if}
+      {#if !status.place?.configured}<button class="link" bind:this={changeButton} aria-expanded={isChanging} onclick={() => (isChanging = !isChanging)}>{isChanging ? w.cancel : s.change}</button>{/if}
+    </div>
+  {/if}
+  {#if isChoosing}
+    <ul data-testid="backup-disks" aria-label={s.disks}>
+      {#each disks.latest ?? [] as disk (disk.id)}
+        <li class="line">
+          <span><bdi>{disk.mount}</bdi> <span class="dim">{s.space(bytes(disk.freeBytes), bytes(disk.totalBytes))}{disk.writable ? '' : ` · ${s.readOnly}`}</span></span>
+          <button class="button" disabled={!disk.writable} aria-label="{s.use}: {disk.mount}" onclick={() => choose((current) => chooseDisk(disk.id, current))}>{s.use}</button>
+        </li>
+      {:else}
+        <li class="line dim">{#if disks.latest || disks.error}{disks.error || s.noDisks}{:else}{s.searching}{/if}</li>
+      {/each}
+    </ul>
+    <details class="inset">
+      <summary class="link">{s.bucket}</summary>
+      <BucketForm isBusy={attempt.isBusy} onchoose={(bucket) => choose((current) => chooseBucket(bucket, current))} />
+    </details>
+    <div class="inset"><Failure {attempt} /></div>
+    {#if !status.declined}<p class="inset"><button class="link" onclick={() => (isDeclining = true)}>{s.decline}</button></p>{/if}
+  {/if}
+  {#if isDeclining}
+    <ConfirmDialog bind:open={isDeclining} title={s.declineTitle} confirm={s.decline} onconfirm={() => choose(declinePlace)}>
+      <p>{s.declineText} {status.place ? s.declineKeeps : ''}</p>
+    </ConfirmDialog>
+  {/if}
+</Section>
+
+<style>
+  summary,
+  p {
+    padding-block: var(--s8);
+  }
+</style>
