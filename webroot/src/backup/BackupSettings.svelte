@@ -28,7 +28,7 @@
     {#if polled.error}<Trouble>{polled.error}</Trouble>
     {:else if concern && !isSetUpStep(concern)}<Trouble><b>{s.concerns[concern].title}.</b> {s.concerns[concern].text}</Trouble>
     {:else if concern}<p>{concern === 'single' && status?.place ? s.firstPending : s.concerns[concern].text}</p>
-    {:else if status}<p>{status.place ? s.safe : s.declined}</p>{/if}
+    {:else if status}<p>{status.last?.encrypted && !status.declined ? s.safe : status.place ? s.firstPending : s.declined}</p>{/if}
   </div>
   {#if status}
     <SecondPlace {status} {guard} {onchange} />

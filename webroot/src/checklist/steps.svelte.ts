@@ -2,7 +2,6 @@ import { setChecklistDismissed } from '../api/accounts'
 import { backupStatus } from '../api/backups'
 import { listConnections } from '../api/connections'
 import { passwordStatus } from '../api/password'
-import { isSetUpStep } from '../logic/health'
 import { devices } from '../state/devices.svelte'
 import { imports } from '../state/imports.svelte'
 import { lake } from '../state/lake.svelte'
@@ -64,7 +63,7 @@ class Checklist {
     this.#facts = {
       hasPassword: !!password?.changed,
       hasConnection: connections.some(({ synced, state }) => synced && state !== 'removed'),
-      hasBackup: !!backups && !backups.concerns.some(isSetUpStep),
+      hasBackup: !!backups && (backups.declined || (backups.keyConfirmed && !!backups.last?.encrypted)),
     }
   }
 

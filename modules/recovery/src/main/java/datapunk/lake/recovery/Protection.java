@@ -15,7 +15,7 @@ public enum Protection {
     /** What the user must do. */
     public Optional<String> advise() {
         String confirm =
-                "Confirm the recovery key in Settings › Backup, or run: " + CommandName.with("backup --confirm-key");
+                "Confirm the recovery key in Settings › Backup, or with: " + CommandName.with("backup --confirm-key");
         return switch (this) {
             case PRIVATE -> Optional.empty();
             case UNENCRYPTED -> Optional.of("The archive is not encrypted. " + confirm);

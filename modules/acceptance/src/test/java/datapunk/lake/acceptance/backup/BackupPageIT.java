@@ -27,6 +27,7 @@ class BackupPageIT extends BrowserTestCase {
 
     BackupPageIT() {
         super(With.TOKEN);
+        settings.put("LAKE_BACKUP_KEEP", "7");
     }
 
     @Test
@@ -41,7 +42,7 @@ class BackupPageIT extends BrowserTestCase {
         BrowserSession session = signInWithPassword(members);
         session.byTestId("backup-notice").getByText("Set up backup").click();
         assertThat(session.byTestId("backup-state")).containsText("Choose a second place");
-        session.checkPage("backup-new");
+        session.screenshot("backup-new");
         String key = confirmKey(session);
 
         session.button("Back up now").click();

@@ -92,7 +92,6 @@ class AlertsIT {
             String dead = "127.0.0.1:" + notListening.getLocalPort();
             program.withVariable("LAKE_LOG_LEVEL", "FINE")
                     .withVariable("LAKE_ALERTS_NTFY_URL", "http://" + dead + "/" + SECRET);
-            program.declineSecondPlace();
             try (var first = program.up();
                     var second = program.up("--join")) {
                 output(program, 0, "alerts", "set", "disk-filling", "off");

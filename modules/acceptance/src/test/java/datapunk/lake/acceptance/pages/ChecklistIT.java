@@ -139,7 +139,7 @@ class ChecklistIT extends BrowserTestCase {
                 () -> new MemberLake(lake)
                         .send(lake.token(), "GET", "/api/backups", "")
                         .body()
-                        .contains("\"concerns\":[]"));
+                        .contains("\"encrypted\":true"));
     }
 
     @Test

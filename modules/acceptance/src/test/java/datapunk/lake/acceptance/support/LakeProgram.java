@@ -85,11 +85,6 @@ public final class LakeProgram implements AutoCloseable {
         assertTrue((code == 0 ? result.out() : result.err()).contains(text), result::toString);
     }
 
-    /** Without this, a new lake is degraded until a second place has a backup. Call it before the lake starts. */
-    public void declineSecondPlace() throws IOException {
-        Files.writeString(Files.createDirectories(data).resolve("backup.json"), "{\"declined\": true}");
-    }
-
     /** The same with another environment variable. */
     public LakeProgram withVariable(String variable, String value) {
         environment.put(variable, value);

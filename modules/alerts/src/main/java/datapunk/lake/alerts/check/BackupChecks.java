@@ -2,7 +2,11 @@ package datapunk.lake.alerts.check;
 
 import datapunk.lake.alerts.rule.Finding;
 import datapunk.lake.alerts.rule.Verdict;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.alerts.AlertParameters;
+import datapunk.lake.bus.backup.BackupApi;
+import datapunk.lake.bus.backup.BackupStatus.Concern;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.pg.Queries;
 import java.time.Duration;
@@ -11,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 /** Backups and the archive for point-in-time recovery. */
 final class BackupChecks {
@@ -22,14 +26,9 @@ final class BackupChecks {
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final Duration BASE_BACKUP_AGE = Duration.ofDays(2);
 
-    private static final String MISSING_FILES = "lake_backup_missing_files";
-    private static final String VERIFY_FAILED = "lake_backup_verify_failed";
-    private static final String KEY_UNCONFIRMED = "lake_backup_key_unconfirmed";
-    private static final String SINGLE = "lake_backup_second_place_missing";
-
     private BackupChecks() {}
 
-    static Verdict nightly(PartReports reports, Duration threshold) {
+    static Verdict nightly(PartReports reports, Duration threshold, BooleanSupplier hasFailed) {
         OptionalDouble leader = reports.value("lake_backup_leader");
         if (leader.orElse(1) == 0) {
             return new Verdict.Unknown();
@@ -41,36 +40,46 @@ final class BackupChecks {
         AlertParameters facts = time(reports, "lake_backup_last_timestamp_seconds")
                 .map(last -> AlertParameters.NONE.with("last", last.toString()))
                 .orElse(AlertParameters.NONE);
-        Duration delay = hasFailed(reports) ? AFTER_FAILURE : CATCH_UP;
+        Duration delay = !reports.is("backups", Status.UP) && hasFailed.getAsBoolean() ? AFTER_FAILURE : CATCH_UP;
         return Verdict.of(true, Finding.after(delay, "", facts).firingIf(overdue > threshold.toSeconds()));
     }
 
-    /** A failure is certain only if nothing else explains why backups are not up. */
-    private static boolean hasFailed(PartReports reports) {
-        return !reports.is("backups", Status.UP)
-                && Stream.of(MISSING_FILES, VERIFY_FAILED, KEY_UNCONFIRMED, SINGLE)
-                        .allMatch(metric -> reports.value(metric).orElse(0) == 0);
+    /** Whether the last backup failed. Health cannot tell, because backups are also degraded for other reasons. */
+    static boolean hasFailed(Bus bus) {
+        try {
+            return bus.ask(BackupApi.READ_STATUS, new BackupApi.Query())
+                    .await()
+                    .concerns()
+                    .contains(Concern.FAILED);
+        } catch (FaultException _) {
+            return true;
+        }
     }
 
     static Verdict incomplete(PartReports reports, Duration threshold) {
         return judge(
                 reports,
-                MISSING_FILES,
+                "lake_backup_missing_files",
                 files -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE.with("files", files))));
     }
 
     static Verdict unverified(PartReports reports, Duration threshold) {
-        return judge(reports, VERIFY_FAILED, _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
+        return judge(
+                reports,
+                "lake_backup_verify_failed",
+                _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
     }
 
     static Verdict unconfirmed(PartReports reports, Duration threshold) {
         return judge(
-                reports, KEY_UNCONFIRMED, _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
+                reports,
+                "lake_backup_key_unconfirmed",
+                _ -> Verdict.of(true, Finding.after(threshold, "", AlertParameters.NONE)));
     }
 
     /** The age of the data is read from the database, so that it also counts on a machine that is often off. */
     static Verdict single(PartReports reports, Queries queries, Instant addedBefore) {
-        return judge(reports, SINGLE, _ -> {
+        return judge(reports, "lake_backup_second_place_missing", _ -> {
             List<Instant> first = queries.list(
                             "first_data", row -> row.getOffsetDateTime(0).toInstant())
                     .await();

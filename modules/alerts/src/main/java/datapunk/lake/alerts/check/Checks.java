@@ -12,6 +12,7 @@ import java.util.Map;
 
 /** Runs the check of a rule. Some checks remember their last result. Blocks; for one thread. */
 public final class Checks {
+    private final Bus bus;
     private final Queries queries;
     private final ImportChecks imports;
     private final DeviceChecks devices;
@@ -27,6 +28,7 @@ public final class Checks {
      * @param owner whose imports, devices and sources are checked
      */
     public Checks(Bus bus, Queries.Runner reads, Owner owner, Host host) {
+        this.bus = bus;
         this.queries = new Queries(reads, Checks.class);
         this.imports = new ImportChecks(queries, owner);
         this.devices = new DeviceChecks(queries, owner);
@@ -60,7 +62,8 @@ public final class Checks {
             case DATABASE_DOWN -> host.databaseDown(reports, Duration.ofMinutes(threshold));
             case QUORUM_LOST -> replicas.quorumLost(reports, Duration.ofMinutes(threshold));
             case DISK_FILLING -> host.disks(threshold);
-            case BACKUP_OVERDUE -> BackupChecks.nightly(reports, Duration.ofHours(threshold));
+            case BACKUP_OVERDUE ->
+                BackupChecks.nightly(reports, Duration.ofHours(threshold), () -> BackupChecks.hasFailed(bus));
             case BACKUP_INCOMPLETE -> BackupChecks.incomplete(reports, Duration.ofMinutes(threshold));
             case BACKUP_UNVERIFIED -> BackupChecks.unverified(reports, Duration.ofMinutes(threshold));
             case BACKUP_KEY_UNCONFIRMED -> BackupChecks.unconfirmed(reports, Duration.ofHours(threshold));

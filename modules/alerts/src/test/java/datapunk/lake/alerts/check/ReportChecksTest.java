@@ -38,25 +38,16 @@ class ReportChecksTest {
         Metric barely = Metric.of("lake_backup_overdue_seconds", 3_600);
         assertEquals(
                 Optional.of(Duration.ofHours(2)),
-                only(BackupChecks.nightly(report("backups", Status.UP, late), THRESHOLD))
+                only(BackupChecks.nightly(report("backups", Status.DEGRADED, late), THRESHOLD, () -> false))
                         .delay());
         assertEquals(
                 Optional.empty(),
-                only(BackupChecks.nightly(report("backups", Status.DEGRADED, barely), THRESHOLD))
+                only(BackupChecks.nightly(report("backups", Status.DEGRADED, barely), THRESHOLD, () -> true))
                         .delay());
         assertEquals(
                 new Verdict.Unknown(),
-                BackupChecks.nightly(report("backups", Status.UP, Metric.of("lake_backup_leader", 0)), THRESHOLD));
-    }
-
-    @Test
-    void backupsThatAreDegradedForAnotherReasonStillGetTimeToCatchUp() {
-        Metric late = Metric.of("lake_backup_overdue_seconds", 3 * 86_400);
-        Metric single = Metric.of("lake_backup_second_place_missing", 1);
-        assertEquals(
-                Optional.of(Duration.ofHours(2)),
-                only(BackupChecks.nightly(report("backups", Status.DEGRADED, late, single), THRESHOLD))
-                        .delay());
+                BackupChecks.nightly(
+                        report("backups", Status.UP, Metric.of("lake_backup_leader", 0)), THRESHOLD, () -> false));
     }
 
     @Test

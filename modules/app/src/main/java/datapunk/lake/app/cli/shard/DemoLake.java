@@ -42,8 +42,6 @@ record DemoLake(Path folder, String name) {
                 lake.search.meaning=false
                 lake.backup.keep=0
                 """.formatted(port));
-        // A throwaway lake needs no second place, and would otherwise be shown as degraded.
-        Files.writeString(data().resolve("backup.json"), "{\"declined\": true}\n");
         List<String> command = new ArrayList<>(DemoRun.buildLakeCommand());
         command.add(1, marker());
         command.add("up");
