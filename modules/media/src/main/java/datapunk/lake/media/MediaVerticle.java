@@ -197,6 +197,7 @@ final class MediaVerticle extends VerticleBase {
                 }));
         bus.answer(MediaApi.PURGE, account -> purge(account.owner()));
         bus.subscribe(IngestApi.FINISHED, finished -> wake(finished.owner()));
+        bus.subscribe(IngestApi.ORIGINALS_DELETED, deleted -> keep(deleted.owner()));
         bus.subscribe(StoreApi.CHANGED, this::changed);
         bus.subscribe(AccountApi.UNFENCED, account -> {
             wake(account.owner());

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.testkit.Await;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -90,7 +94,8 @@ class DeleteAndExportIT extends BrowserTestCase {
                     () -> session.byTestId("save-export").click());
             Path export = folder.resolve("points.csv");
             download.saveAs(export);
-            String id = load(export);
+            String id = client.startImportOf(List.of(export.toString()), List.of(), Map.of(), Optional.of(false));
+            LakeUnderTest.awaitEnd(client, id);
             assertEquals(POINTS, client.ledger(id).getLong("duplicate"));
 
             session.go("#/day/2019-10-12")

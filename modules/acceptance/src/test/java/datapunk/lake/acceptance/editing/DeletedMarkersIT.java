@@ -230,7 +230,7 @@ class DeletedMarkersIT {
                 track(590, 650, "-33.936789,18.461234").replaceAll("(?m)^(.*T09:5.:00Z),.*", "$1,-26.2,28.04,")));
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR + "\n");
         Files.writeString(folder.resolve("later.csv"), "\n", StandardOpenOption.APPEND);
-        lake.load(folder.resolve("calendar.ics"), folder.resolve("later.csv"));
+        lake.loadInPlace(folder.resolve("calendar.ics"), folder.resolve("later.csv"));
         awaitNoMarkers();
     }
 

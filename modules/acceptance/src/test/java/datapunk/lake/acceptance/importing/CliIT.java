@@ -104,7 +104,8 @@ class CliIT {
     private static void accountOf(LakeProgram program, String id) {
         var list = program.run("imports");
         assertEquals(0, list.code());
-        assertEquals(3, list.out().lines().count(), list::out);
+        assertEquals(5, list.out().lines().count(), list::out);
+        assertTrue(list.out().contains("Originals kept: 1 file"), list::out);
         var ledger = program.run("imports", id);
         assertEquals(0, ledger.code());
         assertTrue(ledger.out().contains("good.json"), ledger::out);

@@ -93,7 +93,7 @@ public final class ImportsCommand implements Callable<Integer> {
         }
         if (originals.getLong("files") > 0) {
             out.say("");
-            out.say("Originals kept: " + TextFormat.number(originals.getLong("files"), "uploaded file") + ", "
+            out.say("Originals kept: " + TextFormat.number(originals.getLong("files"), "file") + ", "
                     + TextFormat.bytes(originals.getLong("bytes")));
         }
         int files = rereadable.getInteger("files");
