@@ -49,6 +49,14 @@
     padding-bottom: var(--s16);
   }
 
+  .backup :global(.line > span > :is(.dim, .wrong)) {
+    display: block;
+  }
+
+  .backup :global(.line) {
+    padding-block: var(--s4);
+  }
+
   .backup :global([aria-disabled='true']) {
     color: var(--dim);
     cursor: default;

@@ -50,7 +50,7 @@ export const backup: typeof english = {
     title: 'Schlüssel',
     confirmed: 'Bestätigt',
     unconfirmed: 'Noch nicht bestätigt',
-    about: 'Der Wiederherstellungsschlüssel schützt alle Sicherungen außerhalb des Datenordners.',
+    about: 'Er verschlüsselt alle Sicherungen außerhalb des Datenordners.',
     show: 'Anzeigen',
     showAgain: 'Erneut anzeigen',
     hide: 'Ausblenden',
