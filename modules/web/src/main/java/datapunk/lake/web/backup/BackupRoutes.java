@@ -78,7 +78,7 @@ public record BackupRoutes(Bus bus, PasswordConfirmation passwords, OpenAccess a
         BackupApi.Bucket bucket = BucketFields.read(body);
         return requireAdministrator(ctx, body)
                 .compose(_ -> ctx.vertx().executeBlocking(() -> BucketFields.requireAllowed(bucket), false))
-                .compose(allowed -> bus.ask(BackupApi.CHOOSE_BUCKET, allowed));
+                .compose(_ -> bus.ask(BackupApi.CHOOSE_BUCKET, bucket));
     }
 
     /** It gives nothing away, so an open lake allows it. */
