@@ -1,5 +1,6 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.backup.files.PrivateFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,14 +22,7 @@ public final class DurableFiles {
 
     /** Writes a text that only its owner can read, which is there as a whole or not at all. */
     public static void writePrivately(Path file, String text) throws IOException {
-        Path fresh = Files.createTempFile(folder(file), file.getFileName().toString(), ".new");
-        try {
-            Files.writeString(fresh, text);
-            force(fresh);
-            move(fresh, file);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        move(PrivateFile.create(folder(file), text), file);
     }
 
     /** Writes a text, which is there as a whole or not at all. */

@@ -22,6 +22,26 @@ public interface ObjectStore {
      */
     void move(Path file, String key, LongConsumer copied) throws IOException;
 
+    /** Writes the bytes of an object. */
+    @FunctionalInterface
+    interface Content {
+        /** Writes them all. It may close the stream. */
+        void write(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Stores an object while it is being produced, with the guarantees of {@link #move}.
+     *
+     * @param bytes about how large it is
+     * @param spool a file that a folder uses meanwhile, and that the caller deletes after a failure; a bucket needs none
+     */
+    default void write(String key, long bytes, Path spool, Content content) throws IOException {
+        try (OutputStream out = Files.newOutputStream(spool)) {
+            content.write(out);
+        }
+        move(spool, key, _ -> {});
+    }
+
     /** The object with this key, if there is one. */
     Optional<StoredObject> find(String key) throws IOException;
 

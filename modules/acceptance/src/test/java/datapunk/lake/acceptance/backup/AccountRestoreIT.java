@@ -329,7 +329,7 @@ class AccountRestoreIT {
 
         assertTrue(succeed(program.run("restore", backup, "--account", "Anna"))
                 .out()
-                .contains("1 uploaded file could not be restored"));
+                .contains("1 file could not be restored"));
 
         start();
         lake.switchTo(acceptInvitation());
@@ -397,14 +397,22 @@ class AccountRestoreIT {
     void whatCannotWorkIsRefused() throws IOException {
         String backup = backUp();
         try (var otherHost = program(Files.createDirectory(folder.resolve("host")), database)) {
-            assertRefused("Stop it on every host", otherHost.run("restore", backup, "--account", "Anna"));
+            assertRefused(
+                    "Stop it on every host",
+                    otherHost.run(
+                            "restore",
+                            backup,
+                            "--account",
+                            "Anna",
+                            "--key-file",
+                            data.resolve("backup.key.unconfirmed").toString()));
         }
         stop();
         assertRefused("has no members", program.run("restore", backup, "--account", "Anna"));
         assertRefused("needs a backup", program.run("restore", "--to", "latest", "--account", "Anna"));
         assertRefused("--as needs --account", program.run("restore", backup, "--as", "Anna"));
         assertRefused("starts with a letter", program.run("restore", backup, "--account", "Anna", "--as", "7"));
-        Files.writeString(Path.of(backup, "database/toc.dat"), "damaged");
+        Files.writeString(Path.of(backup, "database/toc.dat.gpg"), "damaged");
         assertRefused("is damaged", program.run("restore", backup, "--account", "Anna"));
         assertNoScratch();
     }

@@ -101,7 +101,7 @@ class BackupIT {
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 link = ShareLink.create(new GeofenceAccount(lake, 1, lake.localKey()), "{'live':true}");
                 id = upload(lake, records);
-                lake.load(semantic);
+                lake.loadInPlace(semantic);
                 before = DatabaseContent.of(database(data()));
                 assertTrue(
                         done(program.runProcess("backup", usb.toString())).out().contains("./lake restore " + usb));

@@ -131,7 +131,8 @@ class CompleteBackupIT {
         var media = new MediaLake(lake);
         String feed = lake.database().queryText("select min(feed) from item i join stream s on s.id = i.stream");
         for (var photo : photos.entrySet()) {
-            assertArrayEquals(photo.getValue(), media.bytes(media.url(feed, photo.getKey())), photo.getKey());
+            assertArrayEquals(
+                    photo.getValue(), media.bytes(media.url(feed, photo.getKey()) + "/original"), photo.getKey());
         }
         String signIn = JsonObject.of("name", "Anna", "password", PASSWORD, "code", app.readCode(1))
                 .encode();

@@ -1,5 +1,6 @@
 package datapunk.lake.backup.key;
 
+import datapunk.lake.backup.files.PrivateFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -8,7 +9,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -85,9 +85,8 @@ public record KeyFile(Path data) {
     /** Writes a file that only its owner can read. If another process is faster, that one's key stays. */
     private void create(Path file, RecoveryKey key) {
         try {
-            Path fresh = Files.createTempFile(data, "backup", ".new");
+            Path fresh = PrivateFile.create(data, key.text() + "\n");
             try {
-                Files.writeString(fresh, key.text() + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
                 Files.createLink(file, fresh);
             } catch (FileAlreadyExistsException _) {
                 return;

@@ -80,7 +80,11 @@ public record Protection(Optional<RecoveryKey> key) {
 
     /** Creates or replaces a stored file. */
     public OutputStream create(Path file) throws IOException {
-        OutputStream out = Files.newOutputStream(file);
+        return wrap(Files.newOutputStream(file));
+    }
+
+    /** Stores what is written to the result in {@code out}, which is closed with it. */
+    public OutputStream wrap(OutputStream out) throws IOException {
         return key.isPresent() ? OpenPgp.encrypt(out, key.get()) : out;
     }
 

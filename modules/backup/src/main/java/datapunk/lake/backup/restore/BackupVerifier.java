@@ -56,7 +56,9 @@ public record BackupVerifier(LakeRestore lake, Backup backup) {
             restoreDatabase();
         } catch (UnreadableException e) {
             problems.add("The backup is damaged: " + e.getMessage() + ".");
-        } catch (IOException | BackupException | ServerException | FaultException e) {
+        } catch (ServerException e) {
+            problems.add("The database could not be restored: " + e.getMessage());
+        } catch (IOException | BackupException | FaultException e) {
             problems.add("The verification could not finish: " + e.getMessage());
         }
         Inventory inventory = backup.inventory();

@@ -57,14 +57,17 @@ final class FileCopier {
         OriginalStore originals = stores.originals();
         Path fresh = staging.resolve(UUID.randomUUID() + ".new");
         try {
-            if (order.protection().isEncrypted()
-                    || order.damaged().contains(file.key())
-                    || !Transfer.link(originals.folder().resolve(file.key()), fresh)) {
-                try (OutputStream out = order.protection().create(fresh)) {
+            if (!order.protection().isEncrypted()
+                    && !order.damaged().contains(file.key())
+                    && Transfer.link(originals.folder().resolve(file.key()), fresh)) {
+                return publish(fresh, file);
+            }
+            order.target().store().write(order.protection().locate(file.key()), file.bytes(), fresh, stored -> {
+                try (OutputStream out = order.protection().wrap(stored)) {
                     Transfer.copyChecked(() -> originals.open(file.key()), file.sha256(), out, counter);
                 }
-            }
-            return publish(fresh, file);
+            });
+            return new Outcome(file, Fate.SAVED);
         } catch (UnreadableException e) {
             return fail(file, e);
         } finally {

@@ -33,8 +33,13 @@ final class BucketStore implements ObjectStore {
 
     @Override
     public void move(Path file, String key, LongConsumer copied) throws IOException {
-        new BucketUpload(client(), root.resolve(key), copied).send(file);
+        new BucketUpload(client(), root.resolve(key), Files.size(file), copied).send(out -> Files.copy(file, out));
         Files.deleteIfExists(file);
+    }
+
+    @Override
+    public void write(String key, long bytes, Path spool, Content content) throws IOException {
+        new BucketUpload(client(), root.resolve(key), bytes, _ -> {}).send(content);
     }
 
     @Override

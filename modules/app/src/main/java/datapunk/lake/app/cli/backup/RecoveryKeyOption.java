@@ -30,6 +30,9 @@ public final class RecoveryKeyOption {
 
     /** Reads the key from the file, the terminal or standard input. */
     public RecoveryKey ask(GlobalOptions options) {
+        if (file == null && System.console() == null) {
+            System.err.println("lake: reading the recovery key from standard input");
+        }
         List<String> lines = file == null ? List.of(options.readSecret("Recovery key: ")) : read(file);
         if (lines.stream().allMatch(String::isBlank)) {
             throw new CommandException("The recovery key is needed. Type it at the prompt, pipe it in, or give a"
