@@ -138,7 +138,7 @@ class HostAlertsIT extends AlertTestCase {
             new KeyFile(folder.resolve("a")).adopt(RecoveryKey.generate());
             a.stopLast();
             a.start(backups(a, target));
-            a.awaitMetric("backups", "lake_backups", count -> count == 1);
+            a.awaitMetric("backups", "lake_backups_outside_data_folder", count -> count == 1);
             assertEquals(List.of(), a.titles());
             assertEquals(List.of("firing backup-overdue", "resolved backup-overdue"), inbox.received(a, b));
         }

@@ -101,7 +101,7 @@ class BackupIT {
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 link = ShareLink.create(new GeofenceAccount(lake, 1, lake.localKey()), "{'live':true}");
                 id = upload(lake, records);
-                lake.loadInPlace(semantic);
+                lake.load(semantic);
                 before = DatabaseContent.of(database(data()));
                 assertTrue(
                         done(program.runProcess("backup", usb.toString())).out().contains("./lake restore " + usb));
@@ -109,7 +109,7 @@ class BackupIT {
                 lake.client.undo(id);
                 after = DatabaseContent.of(database(data()));
                 assertNotEquals(before, after);
-                assertEquals(List.of(), originals(data()));
+                assertEquals(1, originals(data()).size());
                 var refused = program.runProcess("restore", usb.toString());
                 assertEquals(1, refused.code());
                 assertTrue(refused.err().contains("./lake stop"), refused::err);
@@ -118,7 +118,7 @@ class BackupIT {
                     done(program.run("restore", "--json", usb.toString())).json();
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 assertEquals(before, DatabaseContent.of(database(data())));
-                assertEquals(1, originals(data()).size());
+                assertEquals(2, originals(data()).size());
                 assertEquals(
                         404,
                         new MemberLake(lake)
@@ -147,7 +147,7 @@ class BackupIT {
         }
         try (var lake = LakeUnderTest.withOwnServers(data)) {
             assertEquals(before, DatabaseContent.of(database(data)));
-            assertEquals(1, originals(data).size());
+            assertEquals(2, originals(data).size());
             assertEquals(RECORDS, lake.client.summary().getLong("fixes"));
         }
     }

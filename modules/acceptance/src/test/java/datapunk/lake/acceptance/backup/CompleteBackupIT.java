@@ -92,6 +92,7 @@ class CompleteBackupIT {
                 connection = client.add(ConnectionClient.describeMailbox(server, "moving"));
                 assertEquals("synced", client.awaitResult(connection));
                 lake.load(zip, pictures);
+                assertPrints(0, "2 files", program.run("backup", "--folders"));
                 Files.delete(pictures.resolve("lost.png"));
 
                 CommandResult result = program.run("backup", usb, "--json");

@@ -117,7 +117,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         Terminal out = options.terminal();
         var backups = new LakeBackups(config, BackupText.showProgress(out));
-        var archive = new PointInTime(config, backups.restore(), out, options.json);
+        var archive = new PointInTime(config, backups.restore(), out, options.json, () -> key.ask(options));
         if (target.isPresent()) {
             archive.recover(target.get(), dryRun);
         } else if (drop != null) {

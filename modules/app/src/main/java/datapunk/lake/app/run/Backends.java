@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.backup.restore.ScratchServer;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.cluster.ClusterModule;
@@ -10,7 +11,6 @@ import datapunk.lake.recovery.ArchivedServer;
 import datapunk.lake.recovery.ManagedArchive;
 import datapunk.lake.recovery.RecoveryConfig;
 import datapunk.lake.recovery.RecoveryModule;
-import datapunk.lake.recovery.restore.ScratchServer;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
 import io.vertx.core.Vertx;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Asks a lake's database which files the lake needs. A backup before an upgrade does so in an older schema, which may not
@@ -95,13 +96,9 @@ public record ServedFiles(Connection connection) {
 
     /** Counts the imports in place whose files have not been located yet, except those in these folders. */
     public int countUnlocated(Collection<String> excluded) throws SQLException, IOException {
-        Set<String> imports = new HashSet<>();
-        query("unlocated", row -> {
-            if (!ListedFile.stored("", 0, row.getString(2)).isIn(excluded)) {
-                imports.add(row.getString(1));
-            }
-        });
-        return imports.size();
+        var imports = new AtomicInteger();
+        query("unlocated", _ -> imports.incrementAndGet(), excluded.toArray(String[]::new));
+        return imports.get();
     }
 
     /** Whether a lake is running, which locates the files of its imports. */

@@ -2,7 +2,6 @@ package datapunk.lake.backup.night;
 
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupException;
-import datapunk.lake.backup.restore.ScratchServer;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.LakeModule;
@@ -49,11 +48,8 @@ public final class BackupModule implements LakeModule {
         bus.answer(BackupApi.CONFIRM_KEY, key -> run(() -> calls.confirmKey(key)));
         bus.answer(BackupApi.EXCLUDE, exclusion -> run(() -> calls.exclude(exclusion)));
         bus.answer(BackupApi.START, start -> run(() -> calls.start(start)));
-        return run(() -> {
-            ScratchServer.removeLeftover(calls.lake().data());
-            thread.start();
-            return thread;
-        });
+        thread.start();
+        return Future.succeededFuture();
     }
 
     private <T> Future<T> run(Callable<T> work) {

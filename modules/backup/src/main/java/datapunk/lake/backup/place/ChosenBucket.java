@@ -30,7 +30,8 @@ public record ChosenBucket(BucketUrl url, BucketAccess access) {
                                 BucketAccess.parseKey(
                                         "The secret key", typed.secretKey().strip()),
                                 Optional.empty()),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     private static Optional<String> filled(Optional<String> field) {

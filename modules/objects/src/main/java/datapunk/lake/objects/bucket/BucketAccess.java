@@ -11,8 +11,15 @@ import java.util.Optional;
  * @param endpoint empty for the provider's own servers
  * @param region empty for the provider's default
  * @param authority PEM file of the certificate authority; empty for those that Java trusts
+ * @param isFromSettings whether the settings have these values, and not a form; errors say where to correct them
  */
-public record BucketAccess(Optional<URI> endpoint, Optional<String> region, Keys keys, Optional<Path> authority) {
+public record BucketAccess(
+        Optional<URI> endpoint, Optional<String> region, Keys keys, Optional<Path> authority, boolean isFromSettings) {
+
+    /** Access as the settings have it. */
+    public BucketAccess(Optional<URI> endpoint, Optional<String> region, Keys keys, Optional<Path> authority) {
+        this(endpoint, region, keys, authority, true);
+    }
 
     /**
      * Reads the address of a server. {@code name} is that of its setting or field.

@@ -42,14 +42,15 @@ final class BucketErrors {
                 .flatMap(http -> http.firstMatchingHeader("x-amz-bucket-region"))
                 .filter(text -> text.matches("[a-z0-9-]{1,40}"));
         if (region.isPresent() && (status == 301 || status == 400) && !region.equals(access.region())) {
-            return refused("The bucket " + url.root() + " is in the region " + region.get() + ". Set lake.s3.region.");
+            return refused(
+                    "The bucket " + url.root() + " is in the region " + region.get() + ". Set " + name("region") + ".");
         }
         if (provider == Provider.S3 && WRONG_REGION.contains(code)) {
             return refused(
                     server() + " refused the request for " + url + " (" + code + "), probably because of the region "
                             + access.region().orElse(ClientSetup.S3_REGION)
-                            + ". Set lake.s3.region to the bucket's region, or check "
-                            + provider.setting("endpoint") + ".");
+                            + ". Set " + name("region") + " to the bucket's region, or check "
+                            + name("endpoint") + ".");
         }
         if (status >= 500 || status == 429 || status == 408 || code.equals("RequestTimeout")) {
             return new StoreException(
@@ -61,8 +62,7 @@ final class BucketErrors {
                 refused("The bucket " + url.root() + " does not exist on " + server()
                         + ". Check its name, or create it.");
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidSecurity", "InvalidToken", "ExpiredToken" ->
-                refused(server() + " rejected the credentials (" + code + "). Check " + provider.keySettings() + ", or "
-                        + provider.accessKeyVariable() + " and " + provider.secretKeyVariable() + ".");
+                refused(server() + " rejected the credentials (" + code + "). Check " + nameKeys() + ".");
             case "AccessDenied", "HTTP 403" ->
                 refused("Access to " + url + " was denied. Check the key's permissions on the bucket.");
             case "RequestTimeTooSkewed" ->
@@ -71,7 +71,7 @@ final class BucketErrors {
             case "InvalidObjectState" -> refused(url + " is archived. Restore it in the bucket first.");
             default ->
                 refused(server() + " refused the request for " + url + " (" + code + "). Check the URL and "
-                        + provider.setting("endpoint") + ".");
+                        + name("endpoint") + ".");
         };
     }
 
@@ -80,7 +80,8 @@ final class BucketErrors {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
                 return refused("The certificate of " + server() + " is not trusted, or is for another host. Check "
-                        + provider.setting("endpoint") + (provider == Provider.S3 ? " and lake.s3.ca." : "."));
+                        + name("endpoint")
+                        + (provider == Provider.S3 && access.isFromSettings() ? " and lake.s3.ca." : "."));
             }
             root = cause;
         }
@@ -89,8 +90,19 @@ final class BucketErrors {
                 : Objects.requireNonNullElse(root.getMessage(), root.getClass().getSimpleName());
         return new StoreException(
                 Kind.UNAVAILABLE,
-                "Cannot reach " + server() + " for " + url + ": " + why + ". Check the network and "
-                        + provider.setting("endpoint") + ".");
+                "Cannot reach " + server() + " for " + url + ": " + why + ". Check the network and " + name("endpoint")
+                        + ".");
+    }
+
+    private String name(String field) {
+        return access.isFromSettings() ? provider.setting(field) : "the " + field;
+    }
+
+    private String nameKeys() {
+        return access.isFromSettings()
+                ? provider.keySettings() + ", or " + provider.accessKeyVariable() + " and "
+                        + provider.secretKeyVariable()
+                : "the access key and the secret key";
     }
 
     private String server() {

@@ -5,6 +5,7 @@ import datapunk.lake.backup.DurableFiles;
 import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.key.KeyFile;
 import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.restore.ScratchServer;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.recovery.ManagedArchive;
 import datapunk.lake.recovery.ManagedStanza;

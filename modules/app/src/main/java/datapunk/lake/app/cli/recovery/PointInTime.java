@@ -1,8 +1,6 @@
 package datapunk.lake.app.cli.recovery;
 
-import datapunk.lake.app.cli.backup.RecoveryKeyOption;
 import datapunk.lake.app.cli.options.CommandException;
-import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
@@ -37,11 +35,6 @@ public final class PointInTime {
     private final Terminal out;
     private final boolean json;
     private final Supplier<RecoveryKey> askKey;
-
-    /** The same, with a prompt for the recovery key. */
-    public PointInTime(LakeConfig config, LakeRestore lake, Terminal out, boolean json) {
-        this(config, lake, out, json, () -> new RecoveryKeyOption().ask(new GlobalOptions()));
-    }
 
     /**
      * For the lake with this configuration.
