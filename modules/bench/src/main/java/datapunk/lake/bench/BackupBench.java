@@ -1,10 +1,12 @@
 package datapunk.lake.bench;
 
 import datapunk.lake.bench.mail.MailCopies;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.testkit.FileTree;
 import datapunk.lake.testkit.MailCorpus;
 import java.awt.image.BufferedImage;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +17,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,10 +27,12 @@ import picocli.CommandLine.Option;
 /** Times encrypted backups beside restic's, on the same files and to the same disk. */
 @Command(
         name = "backup",
-        description = "Back up photos in a folder and a mailbox, then again, and verify that, beside restic.",
+        description =
+                "Back up photos in a folder and a mailbox, then again, and verify that, beside restic. Also time the copy of an import.",
         mixinStandardHelpOptions = true)
 final class BackupBench extends ServerBench {
     private static final int PHOTO_BYTES = 3_000_000;
+    private static final int ZIPPED_PHOTOS = 300;
 
     @Option(names = "--megabytes", defaultValue = "5000", description = "Size of all files (${DEFAULT-VALUE}).")
     private int megabytes;
@@ -50,6 +57,7 @@ final class BackupBench extends ServerBench {
         List<Path> inputs = List.of(writePhotos(folder.resolve("photos"), photos), emails.mbox());
         putAny("photos", photos);
         putAny("emails", emails.count());
+        measureCopying(folder, postgres, inputs);
         try (var lake = startWithoutEmbedding(folder, postgres)) {
             lake.awaitEnd(lake.importFiles(inputs));
             lake.awaitDerived(lake.key());
@@ -73,6 +81,46 @@ final class BackupBench extends ServerBench {
         put("again_ratio", median(own, Run::again) / median(own, Run::first));
         put("verify_s", median(own, Run::verify));
         put("restic_verify_s", median(restic, Run::verify));
+    }
+
+    /** Times the import of a zip until its records are there, with a copy of it and without one. */
+    private void measureCopying(Path folder, PrivatePostgres postgres, List<Path> inputs)
+            throws IOException, InterruptedException {
+        Path zip = folder.resolve("takeout.zip");
+        try (var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)));
+                Stream<Path> photos = Files.list(inputs.getFirst())) {
+            out.setLevel(Deflater.NO_COMPRESSION);
+            for (Path file : Stream.concat(photos.limit(ZIPPED_PHOTOS), Stream.of(inputs.getLast()))
+                    .toList()) {
+                out.putNextEntry(new ZipEntry(file.getFileName().toString()));
+                Files.copy(file, out);
+            }
+        }
+        List<Double> kept = new ArrayList<>();
+        List<Double> declined = new ArrayList<>();
+        for (int run = 0; run < runs; run++) {
+            declined.add(timeImport(folder, postgres, zip, false));
+            kept.add(timeImport(folder, postgres, zip, true));
+        }
+        Files.delete(zip);
+        put("import_kept_s", median(kept, seconds -> seconds));
+        put("import_declined_s", median(declined, seconds -> seconds));
+        put("import_ratio", median(kept, seconds -> seconds) / median(declined, seconds -> seconds));
+    }
+
+    private double timeImport(Path folder, PrivatePostgres postgres, Path zip, boolean isKept)
+            throws IOException, InterruptedException {
+        Path home = Files.createDirectory(folder.resolve("importing"));
+        settings.put("LAKE_SEARCH_MEANING", "false");
+        settings.put("LAKE_ORIGINALS_KEEP", Boolean.toString(isKept));
+        try (var lake = startEmpty(home, postgres, "importing", "", List.of())) {
+            sync();
+            return Cpu.of(postgres.pid(), lake.pid(), () -> lake.awaitEnd(lake.importFile(zip)))
+                    .wall();
+        } finally {
+            settings.remove("LAKE_ORIGINALS_KEEP");
+            FileTree.delete(home);
+        }
     }
 
     /** Each is a small picture followed by random bytes, which neither program can compress or find twice. */
@@ -115,9 +163,14 @@ final class BackupBench extends ServerBench {
         return run;
     }
 
-    /** Runs a whole command, after the disk has caught up with earlier writes. */
-    private double time(List<String> command) throws IOException, InterruptedException {
+    /** Lets the disk catch up with earlier writes. */
+    private static void sync() throws IOException, InterruptedException {
         new ProcessBuilder("sync").start().waitFor();
+    }
+
+    /** Runs a whole command. */
+    private double time(List<String> command) throws IOException, InterruptedException {
+        sync();
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(settings);
         long start = System.nanoTime();

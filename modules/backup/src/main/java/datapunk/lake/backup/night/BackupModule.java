@@ -10,6 +10,7 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 /** Makes and verifies backups while the lake runs, reports on them, and answers the Settings page. */
@@ -24,7 +25,7 @@ public final class BackupModule implements LakeModule {
         this.vertx = vertx;
         this.bus = bus;
         var nightly = new NightlyBackups(lake, config, report -> {
-            var unused = bus.ask(MonitorApi.REPORT, report);
+            var _ = bus.ask(MonitorApi.REPORT, report);
         });
         this.calls = new BackupCalls(lake, config.places(), nightly);
         // A verification starts a server, which needs a platform thread.
@@ -53,16 +54,13 @@ public final class BackupModule implements LakeModule {
     }
 
     private <T> Future<T> run(Callable<T> work) {
-        return vertx.executeBlocking(
-                () -> {
-                    try {
-                        return work.call();
-                    } catch (BackupException | UncheckedIOException e) {
-                        throw Fault.outside("backup-unavailable", String.valueOf(e.getMessage()))
-                                .exception();
-                    }
-                },
-                false);
+        return vertx.executeBlocking(work, false)
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof BackupException || failure instanceof UncheckedIOException
+                                ? Fault.outside("backup-unavailable", String.valueOf(failure.getMessage()))
+                                        .exception()
+                                : failure))
+                .map(Objects::requireNonNull);
     }
 
     /** Breaks off a backup that is being written. The next one uses the files that it has copied. */

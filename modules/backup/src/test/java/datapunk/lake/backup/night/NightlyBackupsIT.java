@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nightly backups of a real database that has waited for one for a week. */
 @Tag("integrity")
 class NightlyBackupsIT {
-    private static final Instant LONG_AGO = Instant.now().minus(Duration.ofDays(7));
+    private final Instant longAgo = Instant.now().minus(Duration.ofDays(7));
 
     @TempDir
     Path data;
@@ -56,17 +56,17 @@ class NightlyBackupsIT {
         lake = SmallLake.create(data);
     }
 
-    private final class Process implements AutoCloseable {
+    private final class Server implements AutoCloseable {
         private final LinkedBlockingQueue<Report> reports = new LinkedBlockingQueue<>();
         private final NightlyBackups nightly;
         private final Thread thread;
 
-        Process(Path folder, int verifyDays) {
+        Server(Path folder, int verifyDays) {
             var config = new BackupConfig(
                     lake.places(folder),
                     new Retention(2, 0),
                     verifyDays,
-                    LONG_AGO,
+                    longAgo,
                     Duration.ZERO,
                     Duration.ofMillis(20));
             nightly = new NightlyBackups(lake.describe(), config, reports::add);
@@ -105,20 +105,20 @@ class NightlyBackupsIT {
     }
 
     /** Makes an unencrypted backup a week old. */
-    private static void age(Backup backup) throws IOException {
+    private void age(Backup backup) throws IOException {
         Path manifest = Path.of(backup.location(), Manifest.NAME);
         Files.writeString(
-                manifest, Files.readString(manifest).replace(backup.made().toString(), LONG_AGO.toString()));
+                manifest, Files.readString(manifest).replace(backup.made().toString(), longAgo.toString()));
     }
 
     @Test
     void oneOfTwoProcessesMakesOneBackupAndAnotherOneOnlyWhenSomethingHasChanged() throws Exception {
         Path here = data.resolve("backups");
         Path there = data.resolve("other-machine");
-        try (var first = new Process(here, 0)) {
+        try (var first = new Server(here, 0)) {
             assertEquals(Status.DEGRADED, first.await("1 backup (").status());
             assertEquals(List.of(Concern.SINGLE), first.concerns());
-            try (var second = new Process(there, 0)) {
+            try (var second = new Server(there, 0)) {
                 second.await("Another process of this lake makes the backups.");
                 assertEquals(List.of(), in(there));
                 first.stop();
@@ -127,13 +127,13 @@ class NightlyBackupsIT {
         }
         age(in(here).getFirst());
         BackupChoices.update(data, BackupChoices::decline);
-        try (var unchanged = new Process(here, 0)) {
+        try (var unchanged = new Server(here, 0)) {
             for (int looks = 0; looks < 10; looks++) {
                 assertEquals(Status.UP, unchanged.await("1 backup (").status());
             }
         }
         lake.execute("insert into generation values (1, 1)");
-        try (var changed = new Process(here, 0)) {
+        try (var changed = new Server(here, 0)) {
             changed.await("2 backups (");
         }
     }
@@ -143,7 +143,7 @@ class NightlyBackupsIT {
         Path usb = elsewhere.resolve("usb");
         Path photo = lake.addInPlace(elsewhere.resolve("photos/a.jpg"), "a");
         Files.delete(photo);
-        try (var process = new Process(usb, 30)) {
+        try (var process = new Server(usb, 30)) {
             process.await("The folder " + usb + " does not exist");
             assertTrue(Files.notExists(usb));
             Files.createDirectory(usb);
@@ -176,7 +176,7 @@ class NightlyBackupsIT {
         BackupPlaces places = lake.places(elsewhere);
         age(new BackupWriter(lake.describe(), places.orderBeforeChange(Reason.UPDATE, true), (_, _) -> {}).write());
         lake.execute("insert into generation values (1, 1)");
-        try (var process = new Process(elsewhere, 0)) {
+        try (var process = new Server(elsewhere, 0)) {
             assertEquals(Status.DEGRADED, process.await("2 backups (").status());
             assertEquals(List.of(Concern.UNENCRYPTED), process.concerns());
             Backup plain = in(elsewhere).getFirst();

@@ -162,7 +162,7 @@ class BackupFilesIT {
                 "Connect its disk",
                 () -> backUp(usb, (step, _) -> {
                     if (step.startsWith("copying files")) {
-                        var unused = usb.toFile().renameTo(away.toFile());
+                        var _ = usb.toFile().renameTo(away.toFile());
                     }
                 }));
         assertTrue(Files.notExists(usb));

@@ -15,7 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The options of {@code backup} that make no backup. Each prints what it did, and returns that as JSON. */
+/** The options of the backup command that make no backup. Each prints what it did, and returns that as JSON. */
 record BackupSetup(LakeBackups backups, GlobalOptions options, Terminal out, RecoveryKeyOption typed) {
 
     private Path data() {

@@ -30,8 +30,8 @@ public final class RecoveryKeyOption {
 
     /** Reads the key from the file, the terminal or standard input. */
     public RecoveryKey ask(GlobalOptions options) {
-        if (file == null && System.console() == null) {
-            System.err.println("lake: reading the recovery key from standard input");
+        if (file == null && !options.canAsk()) {
+            System.err.println("lake: the recovery key is needed; reading it from standard input");
         }
         List<String> lines = file == null ? List.of(options.readSecret("Recovery key: ")) : read(file);
         if (lines.stream().allMatch(String::isBlank)) {
