@@ -73,6 +73,7 @@ final class BackupBench extends ServerBench {
             own.add(runLake(folder.resolve("backups-" + run), photos));
             restic.add(runRestic(folder.resolve("restic-" + run), inputs));
         }
+        put("plain_copy_s", timePlainCopy(folder.resolve("copy"), inputs));
         put("first_s", median(own, Run::first));
         put("restic_first_s", median(restic, Run::first));
         put("first_ratio", median(own, Run::first) / median(restic, Run::first));
@@ -161,6 +162,16 @@ final class BackupBench extends ServerBench {
         var run = new Run(time(backup), time(backup), time(List.of("restic", repository, "check", "--read-data")));
         FileTree.delete(target);
         return run;
+    }
+
+    /** What the disk alone needs for the files. */
+    private double timePlainCopy(Path target, List<Path> inputs) throws IOException, InterruptedException {
+        List<String> copy = new ArrayList<>(List.of("sh", "-c", "cp -R \"$@\" && sync", "sh"));
+        inputs.forEach(input -> copy.add(input.toString()));
+        copy.add(Files.createDirectory(target).toString());
+        double seconds = time(copy);
+        FileTree.delete(target);
+        return seconds;
     }
 
     /** Lets the disk catch up with earlier writes. */

@@ -39,15 +39,22 @@ public final class OrderedWork<T> implements AutoCloseable {
         void accept(T result) throws IOException;
     }
 
+    /** Reports progress, and may end the work by throwing. */
+    @FunctionalInterface
+    public interface Watch {
+        /** Runs a few times a second on the calling thread. */
+        void run() throws IOException;
+    }
+
     private final ExecutorService threads = Executors.newFixedThreadPool(
             THREADS, Thread.ofPlatform().daemon().name("lake-backup-", 0).factory());
     private final Deque<Future<T>> pending = new ArrayDeque<>();
     private final Receiver<T> receiver;
-    private final Runnable watch;
+    private final Watch watch;
     private long watched = System.nanoTime();
 
-    /** {@code watch} runs a few times a second on the calling thread, and may end the work by throwing. */
-    public OrderedWork(Receiver<T> receiver, Runnable watch) {
+    /** Starts without work. */
+    public OrderedWork(Receiver<T> receiver, Watch watch) {
         this.receiver = receiver;
         this.watch = watch;
     }
@@ -64,8 +71,15 @@ public final class OrderedWork<T> implements AutoCloseable {
 
     private void enqueue(Future<T> result) throws IOException {
         pending.add(result);
-        while (pending.size() > WINDOW
-                || (!pending.isEmpty() && pending.getFirst().isDone())) {
+        collect();
+        while (pending.size() > WINDOW) {
+            awaitFirst();
+        }
+    }
+
+    /** Passes on the results that are ready, or their failure, without waiting for others. */
+    public void collect() throws IOException {
+        while (!pending.isEmpty() && pending.getFirst().isDone()) {
             awaitFirst();
         }
     }
@@ -92,6 +106,9 @@ public final class OrderedWork<T> implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         }
     }

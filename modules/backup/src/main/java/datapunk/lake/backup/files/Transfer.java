@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
 
 /** Copies a file while it hashes it, and tells a file that cannot be read from a target that cannot be written. */
 public final class Transfer {
-    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int BUFFER_BYTES = 1 << 18;
 
     /** Opens what is copied. */
     @FunctionalInterface

@@ -30,7 +30,10 @@ import org.bouncycastle.openpgp.operator.jcajce.JcePGPDataEncryptorBuilder;
  * The ciphers are those of the JDK, which uses the processor's AES and SHA instructions.
  */
 final class OpenPgp {
-    private static final int BUFFER_BYTES = 1 << 16;
+    /** Packets stay in the processor's cache while they are hashed and encrypted. */
+    private static final int PACKET_BYTES = 1 << 14;
+
+    private static final int BUFFER_BYTES = 1 << 18;
 
     /** The fewest rounds. Stretching protects weak passwords, and the key has 160 random bits. */
     private static final int S2K_COUNT = 0;
@@ -50,9 +53,9 @@ final class OpenPgp {
                             key.text().toCharArray(), digests().get(HashAlgorithmTags.SHA256), S2K_COUNT)
                     .setSecureRandom(RANDOM));
             var buffered = new BufferedOutputStream(target, BUFFER_BYTES);
-            OutputStream encrypted = generator.open(buffered, new byte[BUFFER_BYTES]);
+            OutputStream encrypted = generator.open(buffered, new byte[PACKET_BYTES]);
             OutputStream literal = new PGPLiteralDataGenerator()
-                    .open(encrypted, PGPLiteralData.BINARY, "", Date.from(Instant.EPOCH), new byte[BUFFER_BYTES]);
+                    .open(encrypted, PGPLiteralData.BINARY, "", Date.from(Instant.EPOCH), new byte[PACKET_BYTES]);
             return new FilterOutputStream(literal) {
                 @Override
                 public void write(byte[] bytes, int offset, int length) throws IOException {

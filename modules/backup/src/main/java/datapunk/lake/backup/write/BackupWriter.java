@@ -16,6 +16,7 @@ import datapunk.lake.backup.Progress;
 import datapunk.lake.backup.dump.DumpScope;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.backup.files.FileList;
+import datapunk.lake.backup.files.OrderedWork;
 import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.files.Transfer;
 import datapunk.lake.backup.files.UnreadableException;
@@ -72,8 +73,8 @@ public final class BackupWriter {
     private final Progress progress;
     private final Protection protection;
 
-    /** The database as it was dumped. */
-    private record Snapshot(int postgres, LakeContents contents, long bytes) {}
+    /** The database as it is dumped. */
+    private record Snapshot(int postgres, LakeContents contents, long bytes, DumpScope scope) {}
 
     /** Writes this backup. */
     public BackupWriter(BackedUpLake lake, BackupOrder order, Progress progress) {
@@ -172,12 +173,29 @@ public final class BackupWriter {
         var files = new FileSection(lake, order, scratch);
         var shared = new SharedFiles(order.target().store(), protection);
         Path dump = (protection.isEncrypted() ? scratch : staged).resolve(Backup.DATABASE);
-        Snapshot snapshot = dump(dump, files, shared, staged);
-        Map<String, BackupFile> dumpFiles = storeDump(dump, staged);
+        Path list = scratch.resolve(Inventory.LIST);
+        Map<String, BackupFile> dumpFiles = new TreeMap<>();
+        Snapshot snapshot;
+        // The dump uses one core, so the files are saved beside it.
+        try (Connection connection = new Database(lake.database()).openChecked();
+                var dumping = new OrderedWork<Map<String, BackupFile>>(
+                        dumpFiles::putAll,
+                        () -> progress.at(Step.DATABASE, "dumping the database", DurableFiles.size(dump), 0))) {
+            snapshot = takeSnapshot(connection);
+            files.note(new ServedFiles(connection));
+            long dumpBytes = (long) (snapshot.bytes() * SHARE);
+            long newBytes = order.target() instanceof BackupFolder ? files.countNewBytes(shared) : 0;
+            findSpace(staged).require(dumpBytes + newBytes, "a backup");
+            findSpace(DurableFiles.folder(dump)).require(dumpBytes, "a backup");
+            dumping.add(() -> {
+                dump(connection, snapshot.scope(), dump);
+                return storeDump(dump, staged);
+            });
+            saveFiles(files, shared, staged, list, dumping::collect);
+            dumping.finish();
+        }
 
         Map<String, BackupFile> extras = new TreeMap<>();
-        Path list = scratch.resolve(Inventory.LIST);
-        saveFiles(files, shared, staged, list);
         extras.put(Inventory.LIST, store(() -> Files.newInputStream(list), staged, Inventory.LIST));
         for (var extra : order.readExtras(lake).entrySet()) {
             extras.put(extra.getKey(), storeText(extra.getValue(), staged, extra.getKey()));
@@ -205,29 +223,30 @@ public final class BackupWriter {
         return manifest;
     }
 
-    /** Dumps the database, and notes the files that the same snapshot needs. */
-    private Snapshot dump(Path folder, FileSection files, SharedFiles shared, Path staged)
-            throws IOException, SQLException {
-        try (Connection connection = new Database(lake.database()).openChecked()) {
-            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-            connection.setReadOnly(true);
-            LakeContents contents = LakeContents.read(connection);
-            long bytes = Long.parseLong(value(connection, "select pg_database_size(current_database())"));
-            DumpScope scope = DumpScope.find(connection)
-                    .orElseThrow(() -> new BackupException("There is no lake in " + lake.database()
-                            + " yet. Start it once with: " + CommandName.with("up")));
-            files.note(new ServedFiles(connection));
-            long newBytes = order.target() instanceof BackupFolder ? files.countNewBytes(shared) : 0;
-            FreeSpace.of(DurableFiles.folder(staged), lake.data())
-                    .require((long) (bytes * SHARE) + newBytes, "a backup");
-            FreeSpace space = FreeSpace.of(DurableFiles.folder(DurableFiles.folder(folder)), lake.data());
-            space.require((long) (bytes * SHARE), "a backup");
+    private FreeSpace findSpace(Path temporaryFolder) throws IOException {
+        return FreeSpace.of(DurableFiles.folder(temporaryFolder), lake.data());
+    }
+
+    private Snapshot takeSnapshot(Connection connection) throws SQLException {
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        connection.setReadOnly(true);
+        return new Snapshot(
+                connection.getMetaData().getDatabaseMajorVersion(),
+                LakeContents.read(connection),
+                Long.parseLong(value(connection, "select pg_database_size(current_database())")),
+                DumpScope.find(connection)
+                        .orElseThrow(() -> new BackupException("There is no lake in " + lake.database()
+                                + " yet. Start it once with: " + CommandName.with("up"))));
+    }
+
+    /** Dumps the snapshot of a connection, and then ends it, because the files may take hours longer. */
+    private void dump(Connection connection, DumpScope scope, Path folder) throws IOException {
+        try (connection) {
+            FreeSpace space = findSpace(DurableFiles.folder(folder));
             PostgresClient.of(connection, lake.database(), 0)
-                    .dump(folder, scope, value(connection, "select pg_export_snapshot()"), () -> {
-                        space.look();
-                        progress.at(Step.DATABASE, "dumping the database", DurableFiles.size(folder), 0);
-                    });
-            return new Snapshot(connection.getMetaData().getDatabaseMajorVersion(), contents, bytes);
+                    .dump(folder, scope, value(connection, "select pg_export_snapshot()"), space::look);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e);
         }
     }
 
@@ -260,12 +279,14 @@ public final class BackupWriter {
         return stored;
     }
 
-    private void saveFiles(FileSection files, SharedFiles shared, Path staged, Path list) throws IOException {
-        FreeSpace space = FreeSpace.of(DurableFiles.folder(staged), lake.data());
+    private void saveFiles(FileSection files, SharedFiles shared, Path staged, Path list, OrderedWork.Watch watch)
+            throws IOException {
+        FreeSpace space = findSpace(staged);
         progress.at(Step.FILES, "copying files", 0, files.totalBytes());
         try (FileList earlier = listEarlier();
                 Writer out = Files.newBufferedWriter(list)) {
             files.save(shared, earlier, staged, out, () -> {
+                watch.run();
                 space.look();
                 progress.at(Step.FILES, "copying files", files.doneBytes(), files.totalBytes());
             });

@@ -110,7 +110,8 @@ final class FileSection {
      * @param earlier the list of the last backup with files from folders, which then need not be read again
      * @param watch runs a few times a second
      */
-    void save(SharedFiles shared, FileList earlier, Path staging, Writer list, Runnable watch) throws IOException {
+    void save(SharedFiles shared, FileList earlier, Path staging, Writer list, OrderedWork.Watch watch)
+            throws IOException {
         var copier = new FileCopier(lake.stores(), order, shared, staging, done::addAndGet);
         try (var files = FileList.read(Files.newInputStream(wanted));
                 var work = new OrderedWork<Outcome>(outcome -> record(outcome, list), watch)) {
