@@ -15,13 +15,10 @@ import java.util.Optional;
  */
 public record Cover(Instant made, Reason reason, String version, Optional<String> commit, Optional<String> keyId) {
     /**
-     * Format 1 has no number in its manifest and holds the whole database; format 2 holds the lake's schema. It is still
-     * written without encryption, so that the previous release can restore the backup from before an upgrade.
+     * The format that this version writes, and the newest that it reads. Format 1 has no number in its manifest and holds
+     * the whole database; format 2 holds the lake's schema; format 3 has a list of files, and may be encrypted.
      */
-    private static final int PLAIN_FORMAT = 2;
-
-    /** The newest format that this version reads. */
-    static final int ENCRYPTED_FORMAT = 3;
+    static final int FORMAT = 3;
 
     /** Names the program that made the backup, as in {@code 0.2.0, commit 16f13d96}. */
     public String describeProgram() {
@@ -36,7 +33,7 @@ public record Cover(Instant made, Reason reason, String version, Optional<String
     public JsonObject json() {
         var json = new JsonObject()
                 .put("about", "A Datapunk Lake backup. To restore it, pass this folder to the restore command.")
-                .put("format", keyId.isPresent() ? ENCRYPTED_FORMAT : PLAIN_FORMAT)
+                .put("format", FORMAT)
                 .put("made", made.toString())
                 .put("reason", reason.name())
                 .put("version", version)
@@ -49,10 +46,10 @@ public record Cover(Instant made, Reason reason, String version, Optional<String
     static Cover of(JsonObject json) {
         long format = json.getLong("format", 1L);
         Optional<String> commit = Optional.ofNullable(json.getString("commit"));
-        if (format > ENCRYPTED_FORMAT) {
+        if (format > FORMAT) {
             throw new BackupException("This backup was made by a newer version of the lake ("
                     + describeProgram(json.getString("version"), commit) + "): it has format " + format
-                    + ", and this version reads formats up to " + ENCRYPTED_FORMAT
+                    + ", and this version reads formats up to " + FORMAT
                     + ". Nothing was changed. Update the lake, then restore it.");
         }
         return new Cover(

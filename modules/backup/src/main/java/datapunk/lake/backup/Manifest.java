@@ -35,6 +35,9 @@ public record Manifest(
     /** The field of format 2 with the size of each file from the lake's store, by its key. */
     public static final String ORIGINALS = "originals";
 
+    /** The schema of the last release that wrote format 2, and had no recovery key. */
+    private static final int LAST_SCHEMA_OF_FORMAT_2 = 107;
+
     public Manifest {
         files = Map.copyOf(files);
     }
@@ -54,6 +57,11 @@ public record Manifest(
                     file -> new BackupFile(
                             ((JsonObject) file).getLong("bytes"), ((JsonObject) file).getString("sha256")));
         }
+    }
+
+    /** Whether a lake last ran with a release that knew no format 3. */
+    public static boolean predatesFormat3(LakeContents contents) {
+        return contents.migrations().size() <= LAST_SCHEMA_OF_FORMAT_2;
     }
 
     /** Size of the dump. */

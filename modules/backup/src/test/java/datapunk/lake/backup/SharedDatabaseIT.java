@@ -156,7 +156,7 @@ class SharedDatabaseIT {
         }
         edit(backup, manifest -> {
             manifest.put("files", files).remove("format");
-            manifest.remove("inventory");
+            manifest.put("originals", new JsonObject()).remove("inventory");
             manifest.getJsonObject("tables").put("other.t", 1);
         });
 
@@ -174,7 +174,7 @@ class SharedDatabaseIT {
         TestDatabase target = TestServers.database();
         edit(backup, manifest -> manifest.put("migrations", JsonArray.of("V999_future")));
         assertNewer(assertThrows(BackupException.class, () -> restore(Path.of(backup.location()), target)));
-        edit(backup, manifest -> manifest.clear().put("format", Cover.ENCRYPTED_FORMAT + 1));
+        edit(backup, manifest -> manifest.clear().put("format", Cover.FORMAT + 1));
         assertNewer(assertThrows(BackupException.class, () -> restore(Path.of(backup.location()), target)));
         assertNewer(assertThrows(BackupException.class, () -> restore(data.resolve("backups"), target)));
         assertEquals("t", value(target, "select to_regclass('migration') is null"));

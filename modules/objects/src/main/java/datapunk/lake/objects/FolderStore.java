@@ -137,7 +137,9 @@ public final class FolderStore implements ObjectStore {
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                        return folder.endsWith(INCOMING) || folder.endsWith("lost+found")
+                        String key = real.relativize(folder) + "/";
+                        boolean mayMatch = folder.equals(real) || key.startsWith(prefix) || prefix.startsWith(key);
+                        return !mayMatch || folder.endsWith(INCOMING) || folder.endsWith("lost+found")
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;
                     }

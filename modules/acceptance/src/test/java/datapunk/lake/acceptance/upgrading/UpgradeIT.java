@@ -99,6 +99,11 @@ class UpgradeIT {
         assertEquals(1, backups.size());
         Manifest manifest = backups.getFirst().manifest();
         assertEquals(Reason.UPDATE, manifest.cover().reason());
+        var written = new JsonObject(Files.readString(Path.of(backups.getFirst().location(), Manifest.NAME)));
+        assertEquals(2, written.getInteger("format"), "the old release must be able to restore it");
+        assertEquals(
+                manifest.inventory().stored().files(),
+                written.getJsonObject("originals").size());
         assertEquals(
                 Schema.MIGRATIONS.subList(0, OLD_MIGRATIONS),
                 manifest.contents().migrations());

@@ -4,6 +4,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.Reason;
 import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.backup.place.BackupPlaces;
@@ -30,9 +31,6 @@ import java.util.concurrent.locks.LockSupport;
 /** Brings the database to the schema of this version. If it holds data of an earlier one, it is backed up first. */
 final class SchemaUpdate {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
-
-    /** The schema of the last release whose backups were not encrypted. */
-    private static final int LAST_UNENCRYPTED_SCHEMA = 107;
 
     private SchemaUpdate() {}
 
@@ -89,8 +87,7 @@ final class SchemaUpdate {
         }
         try {
             BackupPlaces places = config.backupPlaces();
-            BackupOrder order = places.orderBeforeChange(
-                    Reason.UPDATE, contents.migrations().size() <= LAST_UNENCRYPTED_SCHEMA);
+            BackupOrder order = places.orderBeforeChange(Reason.UPDATE, Manifest.predatesFormat3(contents));
             Optional<RecoveryKey> key = places.keys().find();
             List<Backup> last =
                     Backup.openAll(order.target().entries().stream().limit(1).toList(), key);

@@ -21,11 +21,12 @@ public record Protection(Optional<RecoveryKey> key) {
     public static final Protection NONE = new Protection(Optional.empty());
 
     /** The folder of the files that all backups at a destination share. */
-    public static final String ORIGINALS = "originals/";
+    private static final String ORIGINALS = "originals/";
 
     private static final String SUFFIX = ".gpg";
     private static final int FOLDERS = 256;
-    private static final Pattern ENCRYPTED = Pattern.compile("originals/[0-9a-f]{8}/[0-9a-f]{2}/[0-9a-f]{64}\\.gpg");
+    private static final Pattern ENCRYPTED =
+            Pattern.compile("originals/key-[0-9a-f]{8}/[0-9a-f]{2}/[0-9a-f]{64}\\.gpg");
 
     /** {@code ACCOUNT/SHA-256}, or {@code SHA-256/NAME} from a lake before schema 28. */
     private static final Pattern PLAIN = Pattern.compile("originals/([0-9]{1,9}/[0-9a-f]{64}|[0-9a-f]{64}/[^/]+)");
@@ -54,7 +55,7 @@ public record Protection(Optional<RecoveryKey> key) {
     public String locate(String originalKey) {
         return key.map(secret -> {
                     String name = secret.disguise(originalKey);
-                    return ORIGINALS + secret.id() + "/" + name.substring(0, 2) + "/" + name + SUFFIX;
+                    return ORIGINALS + "key-" + secret.id() + "/" + name.substring(0, 2) + "/" + name + SUFFIX;
                 })
                 .orElse(ORIGINALS + originalKey);
     }
@@ -62,10 +63,12 @@ public record Protection(Optional<RecoveryKey> key) {
     /** Prefixes that have all shared files between them, so that they can be listed in parts. */
     public List<String> sharedPrefixes() {
         return keyId().map(id -> IntStream.range(0, FOLDERS)
-                        .mapToObj(
-                                folder -> ORIGINALS + id + "/" + HexFormat.of().toHexDigits((byte) folder) + "/")
+                        .mapToObj(folder ->
+                                ORIGINALS + "key-" + id + "/" + HexFormat.of().toHexDigits((byte) folder) + "/")
                         .toList())
-                .orElse(List.of(ORIGINALS));
+                .orElse(IntStream.range(0, 16)
+                        .mapToObj(digit -> ORIGINALS + Integer.toHexString(digit))
+                        .toList());
     }
 
     /** Whether an object below one of those prefixes is a shared file, and not somebody else's. */

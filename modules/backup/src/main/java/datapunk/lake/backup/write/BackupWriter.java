@@ -216,11 +216,24 @@ public final class BackupWriter {
         JsonObject json = manifest.json();
         if (protection.isEncrypted()) {
             Files.writeString(staged.resolve(Manifest.NAME), cover.json().encodePrettily());
-        } else {
-            json.put(Manifest.ORIGINALS, files.originals());
+        } else if (Manifest.predatesFormat3(snapshot.contents())) {
+            addFormat2(json, list);
         }
         storeText(json.encodePrettily(), staged, Manifest.NAME);
         return manifest;
+    }
+
+    /** Lets the release that the lake is upgraded from restore the backup, if the user has to go back. */
+    private static void addFormat2(JsonObject manifest, Path list) throws IOException {
+        var originals = new JsonObject();
+        try (var files = FileList.read(Files.newInputStream(list))) {
+            files.forEach(file -> {
+                if (!file.isInPlace()) {
+                    originals.put(file.key(), file.bytes());
+                }
+            });
+        }
+        manifest.put("format", 2).put(Manifest.ORIGINALS, originals);
     }
 
     private FreeSpace findSpace(Path temporaryFolder) throws IOException {

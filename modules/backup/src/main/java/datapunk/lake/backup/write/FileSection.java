@@ -13,7 +13,6 @@ import datapunk.lake.backup.write.FileCopier.Fate;
 import datapunk.lake.backup.write.FileCopier.Outcome;
 import datapunk.lake.objects.originals.LegacyOriginals;
 import datapunk.lake.objects.originals.OriginalStore;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -41,7 +40,7 @@ final class FileSection {
 
     private final List<String> failedSources = new ArrayList<>();
     private final Set<String> failedKeys = new HashSet<>();
-    private final JsonObject originals = new JsonObject();
+
     private Amount savedStored = Amount.NONE;
     private Amount savedInPlace = Amount.NONE;
     private long inPlaceBytes;
@@ -162,9 +161,6 @@ final class FileSection {
                     savedInPlace = savedInPlace.plus(file.bytes());
                 } else {
                     savedStored = savedStored.plus(file.bytes());
-                    if (!order.protection().isEncrypted()) {
-                        originals.put(file.key(), file.bytes());
-                    }
                 }
             }
             case LEFT_OUT -> leftOut++;
@@ -176,11 +172,6 @@ final class FileSection {
                 }
             }
         }
-    }
-
-    /** The size of each saved file from the lake's store by its key, as format 2 has it in the manifest. */
-    JsonObject originals() {
-        return originals;
     }
 
     /** Sums it up. The lake is asked again, because a file that was deleted with its records meanwhile is not missing. */
