@@ -83,7 +83,7 @@ export const backup: typeof english = {
     included: 'enthalten',
     notIncluded: 'nicht enthalten',
     missing: (n) => plural(n, 'Datei fehlt', 'Dateien fehlen'),
-    missingText: 'Sie waren nicht lesbar. Schließe ihr Laufwerk an oder lass ihren Ordner aus, und sichere erneut.',
+    missingText: 'Das Lesen ist fehlgeschlagen. Schließe das Laufwerk an oder lass den Ordner aus, und sichere erneut.',
     more: (n) => `und ${count(n)} weitere`,
     unlocated: (n) => `Die Dateien von ${plural(n, 'Import', 'Importen')} wurden noch verarbeitet und fehlen. Sichere später erneut.`,
     verify: 'Jetzt prüfen',

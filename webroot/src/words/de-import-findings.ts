@@ -23,7 +23,7 @@ export const importFindings: typeof english = {
     'no-space': (names, n) => `${needed(names, n)}, weil auf der Festplatte oder im Kontingent kein Platz für eine Kopie ist. Der Lake kopiert ${files(n)}, sobald Platz ist.`,
     missing: (names, n) => `Der Lake konnte ${names} zum Kopieren nicht finden oder lesen. Importiere ${files(n)} erneut.`,
     changed: (names, n) => `${names} ${n === 1 ? 'wurde' : 'wurden'} nach dem Import geändert, daher hat der Lake keine Kopie. Importiere ${files(n)} erneut, um eine zu behalten.`,
-    folder: (names, n) => `${needed(names, n)}, weil Ordner nicht kopiert werden. Backups enthalten die Fotos, Dokumente und E-Mails darin.`,
+    folder: (names, n) => `${needed(names, n)}, weil Ordner nicht kopiert werden. Sicherungen enthalten die Fotos, Videos und E-Mails darin und die Dokumente, die sich hier öffnen lassen, aber keine anderen Dateien.`,
   },
   noCopies: 'Von seinen Dateien werden keine Kopien behalten.',
   statement: {

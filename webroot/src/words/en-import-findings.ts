@@ -20,7 +20,7 @@ export const importFindings = {
     'no-space': (names: string, n: number) => `${needed(names, n)}, because the disk or the quota has no room for a copy. The lake copies ${them(n)} once there is room.`,
     missing: (names: string, n: number) => `The lake could not find or read ${names} to make a copy. Import ${them(n)} again.`,
     changed: (names: string, n: number) => `${names} changed after the import, so the lake has no copy. Import ${them(n)} again to keep one.`,
-    folder: (names: string, n: number) => `${needed(names, n)}, because folders are not copied. Backups include ${n === 1 ? 'its' : 'their'} photos, documents and emails.`,
+    folder: (names: string, n: number) => `${needed(names, n)}, because folders are not copied. Backups include ${n === 1 ? 'its' : 'their'} photos, videos, emails and the documents that the lake can open, but no other files.`,
   },
   noCopies: 'No copies of its files are kept.',
   statement: {

@@ -54,7 +54,7 @@ public record BackupFolder(Path path) implements BackupTarget {
             return Optional.empty();
         }
         if (!Files.isDirectory(path)) {
-            return Optional.of("The folder " + path + " does not exist. Connect its disk, or create it.");
+            return Optional.of("The folder " + path + " does not exist. Connect its disk, or create it if it is new.");
         }
         return Files.isWritable(path)
                 ? Optional.empty()

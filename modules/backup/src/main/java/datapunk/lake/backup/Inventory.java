@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a backup holds beside the database, and what it lacks.
@@ -46,10 +47,22 @@ public record Inventory(Amount stored, Amount inPlace, Folders folders, Gaps gap
      * @param read whether the backup read them; if not, it has at most the files that its destination had already
      * @param excluded those that the user has left out
      * @param leftOut the number of files that are not in the backup for either reason
+     * @param outlived the number of files that it has from earlier backups, and that are gone or changed in their folders
      */
-    public record Folders(boolean read, List<String> excluded, long leftOut) {
+    public record Folders(boolean read, List<String> excluded, long leftOut, long outlived) {
         public Folders {
             excluded = List.copyOf(excluded);
+        }
+
+        /** Tells of the files that only the backup still has, if there are any. */
+        public Optional<String> describeOutlived() {
+            return Optional.of(String.format(
+                            Locale.ROOT,
+                            "%,d %s gone or changed in imported folders. The backup keeps the imported version. To back up"
+                                    + " a newer one, import its folder again.",
+                            outlived,
+                            outlived == 1 ? "file is" : "files are"))
+                    .filter(_ -> outlived > 0);
         }
     }
 
@@ -76,12 +89,13 @@ public record Inventory(Amount stored, Amount inPlace, Folders folders, Gaps gap
                     ? ""
                     : String.format(
                             Locale.ROOT,
-                            " %,d %s could not be read%s %s. Connect the disk, import %s again, or exclude the folder.",
+                            " %,d %s could not be read%s %s. If a folder has %s, connect its disk or exclude it. If the lake"
+                                    + " kept the file, its copy is lost or damaged: import it again, or restore an earlier backup.",
                             files,
                             files == 1 ? "file" : "files",
                             files == 1 ? ":" : ", such as",
                             examples.getFirst(),
-                            files == 1 ? "it" : "them");
+                            files == 1 ? "the file" : "such a file");
             String unlocated = unlocatedImports == 0
                     ? ""
                     : " It lacks the files of " + unlocatedImports + (unlocatedImports == 1 ? " import" : " imports")
@@ -109,6 +123,7 @@ public record Inventory(Amount stored, Amount inPlace, Folders folders, Gaps gap
                 .put("foldersRead", folders.read())
                 .put("excluded", new JsonArray(folders.excluded()))
                 .put("leftOutFiles", folders.leftOut())
+                .put("outlivedFiles", folders.outlived())
                 .put("missingFiles", gaps.files())
                 .put("missing", new JsonArray(gaps.examples()))
                 .put("unlocatedImports", gaps.unlocatedImports())
@@ -122,7 +137,8 @@ public record Inventory(Amount stored, Amount inPlace, Folders folders, Gaps gap
                 new Folders(
                         json.getBoolean("foldersRead"),
                         Manifest.texts(json.getJsonArray("excluded")),
-                        json.getLong("leftOutFiles")),
+                        json.getLong("leftOutFiles"),
+                        json.getLong("outlivedFiles")),
                 new Gaps(
                         json.getLong("missingFiles"),
                         Manifest.texts(json.getJsonArray("missing")),
@@ -134,6 +150,6 @@ public record Inventory(Amount stored, Amount inPlace, Folders folders, Gaps gap
     static Inventory ofUploads(Map<String, Long> sizes) {
         long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         return new Inventory(
-                new Amount(sizes.size(), bytes), Amount.NONE, new Folders(false, List.of(), 0), Gaps.NONE, Map.of());
+                new Amount(sizes.size(), bytes), Amount.NONE, new Folders(false, List.of(), 0, 0), Gaps.NONE, Map.of());
     }
 }

@@ -80,18 +80,20 @@ class CompleteBackupIT {
         Files.write(pictures.resolve("lost.png"), photo("lost.png"));
         Files.writeString(data.resolve("lake.properties"), "lake.oidc.name=\"Our #1\"\nlake.originals.url=\n");
         String usb = folder.resolve("usb").toString();
+        Files.createDirectories(Path.of(usb, "datapunk-lake-backups"));
         Path key = folder.resolve("key.txt");
         try (var server = new Dovecot()) {
             String connection;
+            String imported;
             AuthenticatorApp app;
-            String backup;
+
             try (var lake = LakeUnderTest.fresh(data);
                     var program = new LakeProgram(data, lake.database().url())) {
                 app = enrol(new MemberLake(lake), "Anna");
                 var client = new ConnectionClient(lake.url(), lake.token());
                 connection = client.add(ConnectionClient.describeMailbox(server, "moving"));
                 assertEquals("synced", client.awaitResult(connection));
-                lake.load(zip, pictures);
+                imported = lake.load(zip, pictures).getString("id");
                 assertPrints(0, "2 files", program.run("backup", "--folders"));
                 Files.delete(pictures.resolve("lost.png"));
 
@@ -100,7 +102,7 @@ class CompleteBackupIT {
                 Await.until(
                         "the health shows it",
                         () -> new LakeHttp(lake).text("/api/health").contains("lost.png"));
-                backup = result.json().getString("folder");
+                assertTrue(result.json().getString("folder").startsWith(usb + "/datapunk-lake-backups/lake-"));
                 String shown = result.json().getString("recoveryKey");
                 assertTrue(result.err().contains("Recovery key: " + shown), result::err);
                 Files.writeString(key, shown.toLowerCase(Locale.ROOT).replace('-', ' '), StandardCharsets.UTF_16);
@@ -113,8 +115,8 @@ class CompleteBackupIT {
             try (var program = new LakeProgram(moved, database.url())) {
                 Path wrong = Files.writeString(
                         folder.resolve("wrong.txt"), RecoveryKey.generate().text());
-                assertPrints(1, "not the recovery key", program.run("restore", backup, "--key-file", wrong.toString()));
-                CommandResult restored = program.run("restore", backup, "--key-file", key.toString());
+                assertPrints(1, "not the recovery key", program.run("restore", usb, "--key-file", wrong.toString()));
+                CommandResult restored = program.run("restore", usb, "--key-file", key.toString());
                 assertPrints(0, "1 file could not be restored", restored);
                 assertPrints(0, pictures.resolve("lost.png").toString(), restored);
                 assertTrue(Files.readAllLines(moved.resolve("lake.properties"))
@@ -122,6 +124,9 @@ class CompleteBackupIT {
             }
             photos.remove("lost.png");
             try (var lake = LakeUnderTest.over(database, moved)) {
+                try (var program = new LakeProgram(moved, database.url())) {
+                    assertPrints(1, "Add --yes", program.run("undo", imported));
+                }
                 assertWhole(lake, app);
                 assertEquals("synced", new ConnectionClient(lake.url(), lake.localKey()).sync(connection, false));
             }

@@ -190,10 +190,13 @@ final class RestoreCommand implements Callable<Integer> {
             List<String> missing = restored.files().missing();
             out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " points in "
                     + TextFormat.seconds((System.nanoTime() - begun) / 1e9)
-                    + (missing.isEmpty() ? ", with all files." : ", but not all files."));
+                    + (missing.isEmpty() ? ", with every file that the lake serves." : ", but not all files."));
             text.sayFiles(restored.files());
             if (restored.settings().isPresent()) {
                 text.applySettings(restored.settings().get(), aside.isEmpty());
+            }
+            if (aside.isEmpty() && backups.places().findSecond().isEmpty()) {
+                out.say("Nightly backups need a second place again. Choose one in Settings › Backup.");
             }
             result.put("missingFiles", missing.size()).put("missing", new JsonArray(missing));
         }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Says which files and folders of an import can be deleted, and which the lake still needs. */
 final class InputLines {
-    private static final int NAMES = 3;
+    private static final int NAMES = 20;
 
     private InputLines() {}
 
@@ -55,7 +55,8 @@ final class InputLines {
                 names + " changed after the import, so the lake has no copy. Import " + them + " again to keep one.";
             case FOLDER ->
                 (isOne ? "The folder " : "The folders ") + needed + ", because folders are not copied. Backups include "
-                        + (isOne ? "its" : "their") + " photos, documents and emails.";
+                        + (isOne ? "its" : "their")
+                        + " photos, videos, emails and the documents that the lake can open, but no other files.";
         };
     }
 }

@@ -192,6 +192,9 @@ final class BackupReport {
         } else if (concerns.isEmpty()) {
             sentences.add("The next backup runs at night if data has changed.");
         }
+        newest(outside())
+                .flatMap(last -> last.manifest().inventory().folders().describeOutlived())
+                .ifPresent(sentences::add);
         findProof().ifPresent(time -> sentences.add("Last verified on " + format(time) + "."));
         return new Report(
                 "backups",

@@ -62,7 +62,7 @@ public record BackupFinder(BackupPlaces places) {
                     .entry(path.getFileName().toString());
         }
         if (Files.exists(path)) {
-            return choose(new BackupFolder(path), takesNewest);
+            return choose(MountedDisks.findBackups(path), takesNewest);
         }
         for (BackupTarget target : places.all().reversed()) {
             if (target.names().contains(given)) {

@@ -1,5 +1,6 @@
 package datapunk.lake.backup.place;
 
+import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.DurableFiles;
 import datapunk.lake.bus.backup.BackupApi;
 import datapunk.lake.model.hash.Sha256;
@@ -43,7 +44,14 @@ public final class MountedDisks {
         return List.copyOf(disks.values());
     }
 
-    static boolean isCandidate(String mount, String type) {
+    /** The backups that a person means by a path: for a disk that was chosen on the page, those in its subfolder. */
+    public static BackupFolder findBackups(Path path) {
+        boolean isChosenDisk = Files.isDirectory(path.resolve(FOLDER))
+                && Files.notExists(path.resolve("lock")); // no backup was written here
+        return new BackupFolder(isChosenDisk ? path.resolve(FOLDER) : path);
+    }
+
+    private static boolean isCandidate(String mount, String type) {
         return DURABLE.matcher(type).matches() && !SYSTEM.matcher(mount).matches();
     }
 

@@ -92,7 +92,7 @@ public record BackupVerifier(LakeRestore lake, Backup backup) {
                 damaged.stream().limit(NAMED_FILES).map(ListedFile::describe).collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,
-                "%,d %s missing or damaged in the backup: %s%s. The next backup to this place writes %s again.",
+                "%,d %s missing or damaged in the backup: %s%s. Back up to this place again, which replaces %s, and then verify again.",
                 damaged.size(),
                 damaged.size() == 1 ? "file is" : "files are",
                 names,

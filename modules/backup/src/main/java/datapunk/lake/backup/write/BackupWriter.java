@@ -19,7 +19,6 @@ import datapunk.lake.backup.files.FileList;
 import datapunk.lake.backup.files.OrderedWork;
 import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.files.Transfer;
-import datapunk.lake.backup.files.UnreadableException;
 import datapunk.lake.backup.key.Protection;
 import datapunk.lake.bus.backup.BackupStatus.Step;
 import datapunk.lake.model.hash.Sha256;
@@ -46,7 +45,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -296,7 +294,7 @@ public final class BackupWriter {
             throws IOException {
         FreeSpace space = findSpace(staged);
         progress.at(Step.FILES, "copying files", 0, files.totalBytes());
-        try (FileList earlier = listEarlier();
+        try (var earlier = new EarlierFiles(order);
                 Writer out = Files.newBufferedWriter(list)) {
             files.save(shared, earlier, staged, out, () -> {
                 watch.run();
@@ -304,24 +302,6 @@ public final class BackupWriter {
                 progress.at(Step.FILES, "copying files", files.doneBytes(), files.totalBytes());
             });
         }
-    }
-
-    /** The list of the newest sound backup that has files from folders. Nightly ones in the data folder use none. */
-    private FileList listEarlier() throws IOException {
-        boolean usesFolders = order.readsFolders() || protection.isEncrypted();
-        for (Entry entry : usesFolders ? order.target().entries() : List.<Entry>of()) {
-            try {
-                if (entry.cover().keyId().equals(protection.keyId())) {
-                    Backup backup = Backup.open(entry, protection.key()::orElseThrow);
-                    if (backup.inventory().inPlace().files() > 0) {
-                        return backup.listFiles();
-                    }
-                }
-            } catch (UnreadableException e) {
-                LOG.warning(() -> "event=backup-damaged why=\"" + e.getMessage() + "\"");
-            }
-        }
-        return FileList.of(List.of());
     }
 
     private BackupFile storeText(String text, Path staged, String name) throws IOException {

@@ -25,6 +25,8 @@ final class FileCopier {
     /** What became of a file. */
     enum Fate {
         SAVED,
+        /** The backup has it as it was, but its folder no longer does. */
+        OUTLIVED,
         LEFT_OUT,
         UNREADABLE
     }
@@ -76,18 +78,25 @@ final class FileCopier {
     }
 
     /**
-     * Saves a file from a folder. One that is gone stays in the backup as it was.
+     * Saves a file from a folder. One that is gone stays in the backup as it was. So does the version that the lake has
+     * located, if the file has changed since, because its records need that one.
      *
      * @param earlier the same file as the target has it from an earlier backup
      */
     Outcome saveInPlace(ListedFile file, Optional<ListedFile> earlier) throws IOException {
         var placed = new PlacedFile(file.name(), stores.buckets());
         Optional<StoredObject> now = placed.find();
-        if (earlier.isPresent()
-                && now.filter(found -> !earlier.get().isVersion(found.bytes(), found.modified()))
-                        .isEmpty()) {
-            counter.accept(file.bytes());
-            return new Outcome(earlier.get(), Fate.SAVED);
+        if (earlier.isPresent()) {
+            ListedFile saved = earlier.get();
+            boolean isCurrent = now.filter(found -> saved.isVersion(found.bytes(), found.modified()))
+                    .isPresent();
+            if (isCurrent || now.isEmpty() || saved.isVersion(file.bytes(), file.modified())) {
+                counter.accept(file.bytes());
+                // A file that was only copied has another time, and is no loss.
+                boolean isThere =
+                        now.filter(found -> found.bytes() == saved.bytes()).isPresent();
+                return new Outcome(saved, isThere ? Fate.SAVED : Fate.OUTLIVED);
+            }
         }
         Path fresh = staging.resolve(UUID.randomUUID() + ".new");
         try {
@@ -107,7 +116,7 @@ final class FileCopier {
                     modified);
             return isSaved(saved) ? new Outcome(saved, Fate.SAVED) : publish(fresh, saved);
         } catch (UnreadableException e) {
-            return earlier.map(kept -> new Outcome(kept, Fate.SAVED)).orElseGet(() -> fail(file, e));
+            return earlier.map(kept -> new Outcome(kept, Fate.OUTLIVED)).orElseGet(() -> fail(file, e));
         } finally {
             Files.deleteIfExists(fresh);
         }

@@ -8,6 +8,7 @@ import datapunk.lake.backup.Manifest.BackupFile;
 import datapunk.lake.backup.files.FileList;
 import datapunk.lake.backup.files.ListedFile;
 import datapunk.lake.backup.files.OrderedWork;
+import datapunk.lake.backup.files.PlacedFile;
 import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.write.FileCopier.Fate;
 import datapunk.lake.backup.write.FileCopier.Outcome;
@@ -46,6 +47,7 @@ final class FileSection {
     private long inPlaceBytes;
     private long storedBytes;
     private long leftOut;
+    private long outlived;
     private int unlocated;
 
     /** Keeps its notes in {@code scratch}, because a million files do not fit into memory. */
@@ -106,17 +108,20 @@ final class FileSection {
     /**
      * Saves the files and writes their list.
      *
-     * @param earlier the list of the last backup with files from folders, which then need not be read again
+     *
      * @param watch runs a few times a second
      */
-    void save(SharedFiles shared, FileList earlier, Path staging, Writer list, OrderedWork.Watch watch)
+    void save(SharedFiles shared, EarlierFiles earlier, Path staging, Writer list, OrderedWork.Watch watch)
             throws IOException {
         var copier = new FileCopier(lake.stores(), order, shared, staging, done::addAndGet);
         try (var files = FileList.read(Files.newInputStream(wanted));
                 var work = new OrderedWork<Outcome>(outcome -> record(outcome, list), watch)) {
             files.forEach(file -> {
                 if (file.isInPlace()) {
-                    addInPlace(file, earlier.seek(file.source()).filter(copier::isSaved), copier, work);
+                    var placed = new PlacedFile(file.name(), lake.stores().buckets());
+                    Optional<ListedFile> saved =
+                            earlier.seek(file.source(), () -> placed.find().isEmpty());
+                    addInPlace(file, saved.filter(copier::isSaved), copier, work);
                 } else {
                     addStored(file, copier, work);
                 }
@@ -128,16 +133,12 @@ final class FileSection {
         }
     }
 
-    /** The version that the lake has located is kept even if the file has changed since, because its records need it. */
     private void addInPlace(ListedFile file, Optional<ListedFile> earlier, FileCopier copier, OrderedWork<Outcome> work)
             throws IOException {
-        if (earlier.isPresent() && (!order.readsFolders() || earlier.get().isVersion(file.bytes(), file.modified()))) {
-            done.addAndGet(order.readsFolders() ? file.bytes() : 0);
-            work.addDone(new Outcome(earlier.get(), Fate.SAVED));
-        } else if (order.readsFolders()) {
+        if (order.readsFolders()) {
             work.add(() -> copier.saveInPlace(file, earlier));
         } else {
-            work.addDone(new Outcome(file, Fate.LEFT_OUT));
+            work.addDone(new Outcome(earlier.orElse(file), earlier.isPresent() ? Fate.SAVED : Fate.LEFT_OUT));
         }
     }
 
@@ -153,7 +154,8 @@ final class FileSection {
     private void record(Outcome outcome, Writer list) throws IOException {
         ListedFile file = outcome.file();
         switch (outcome.fate()) {
-            case SAVED -> {
+            case SAVED, OUTLIVED -> {
+                outlived += outcome.fate() == Fate.OUTLIVED ? 1 : 0;
                 list.write(file.json()
                                 .put("stored", order.protection().locate(file.key()))
                                 .encode() + "\n");
@@ -180,7 +182,7 @@ final class FileSection {
         return new Inventory(
                 savedStored,
                 savedInPlace,
-                new Inventory.Folders(order.readsFolders(), order.excluded(), leftOut),
+                new Inventory.Folders(order.readsFolders(), order.excluded(), leftOut, outlived),
                 new Inventory.Gaps(missing.size(), missing, unlocated),
                 extras);
     }

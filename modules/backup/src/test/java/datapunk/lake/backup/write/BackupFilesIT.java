@@ -122,6 +122,14 @@ class BackupFilesIT {
         assertTrue(second.inventory().isComplete());
         assertEquals(readFiles(first), readFiles(second));
         assertEquals(shared, listShared());
+        assertEquals(2, second.inventory().folders().outlived());
+
+        Files.delete(edited);
+        lake.addInPlace(folder.resolve("other/new.jpg"), "new");
+        BackupChoices.update(lake.data(), choices -> choices.exclude(List.of(folder + "/photos"), true));
+        assertEquals(Set.of("an upload", "new"), readFiles(backUp()));
+        BackupChoices.update(lake.data(), choices -> choices.exclude(List.of(folder + "/photos"), false));
+        assertEquals(Set.of("an upload", "new", "kept", "edited"), readFiles(backUp()));
 
         BackupTarget local = places.findLocal().orElseThrow();
         Backup nightly = new BackupWriter(

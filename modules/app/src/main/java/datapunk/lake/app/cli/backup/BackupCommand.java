@@ -14,6 +14,7 @@ import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.files.ListedFile;
 import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.backup.place.BackupPlaces;
+import datapunk.lake.backup.place.MountedDisks;
 import datapunk.lake.backup.restore.BackupVerifier;
 import datapunk.lake.backup.write.BackupOrder;
 import datapunk.lake.model.program.CommandName;
@@ -140,7 +141,7 @@ public final class BackupCommand implements Callable<Integer> {
         String location = Locations.typed(spec);
         return Locations.url(location)
                 .<BackupTarget>map(places::at)
-                .orElseGet(() -> new BackupFolder(Path.of(Locations.absolute(location))));
+                .orElseGet(() -> MountedDisks.findBackups(Path.of(Locations.absolute(location))));
     }
 
     private int write(LakeBackups backups, Terminal out) throws IOException {
@@ -201,10 +202,10 @@ public final class BackupCommand implements Callable<Integer> {
         BackupTarget target = findTarget(places);
         Optional<RecoveryKey> known =
                 key.isGiven() ? Optional.of(key.ask(options)) : places.keys().find();
-        JsonArray listed = BackupText.list(target, known, to == null, out);
+        JsonArray listed = BackupText.list(target, known, places.data(), to == null, out);
         Optional<BackupTarget> local = places.findLocal().filter(other -> to == null && !other.equals(target));
         if (local.isPresent() && !local.get().names().isEmpty()) {
-            listed.addAll(BackupText.list(local.get(), known, true, out));
+            listed.addAll(BackupText.list(local.get(), known, places.data(), true, out));
         }
         print(new JsonObject().put("folder", target.location()).put("backups", listed));
         return 0;

@@ -15,6 +15,7 @@ import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -72,6 +73,7 @@ public final class BackupText {
                             ? "excluded folders."
                             : "folders, like every automatic backup in the data folder."));
         }
+        folders.describeOutlived().ifPresent(out::say);
         if (!inventory.isComplete()) {
             out.say(inventory.gaps().describe());
             if (inventory.gaps().files() > 1) {
@@ -112,6 +114,7 @@ public final class BackupText {
                 .put("folderFiles", inventory.inPlace().files())
                 .put("folderBytes", inventory.inPlace().bytes())
                 .put("leftOutFiles", inventory.folders().leftOut())
+                .put("outlivedFiles", inventory.folders().outlived())
                 .put("complete", inventory.isComplete())
                 .put("missingFiles", inventory.gaps().files())
                 .put("missing", new JsonArray(inventory.gaps().examples()))
@@ -119,13 +122,18 @@ public final class BackupText {
     }
 
     /** Lists the backups at a target. {@code isOwn} says whether their names are enough for a restore. */
-    static JsonArray list(BackupTarget target, Optional<RecoveryKey> key, boolean isOwn, Terminal out)
+    static JsonArray list(BackupTarget target, Optional<RecoveryKey> key, Path data, boolean isOwn, Terminal out)
             throws IOException {
         String folder = target.location();
         List<Entry> entries = target.entries();
         out.say(
                 entries.isEmpty()
-                        ? "No backups in " + folder + ". Create one with: " + CommandName.with("backup")
+                        ? "No backups in " + folder + ". "
+                                + (target instanceof BackupFolder(Path path)
+                                                && Files.notExists(path)
+                                                && !target.isInside(data)
+                                        ? "That folder does not exist. Is its disk connected?"
+                                        : "Create one with: " + CommandName.with("backup"))
                         : "Backups in " + folder + ". Restore one with: "
                                 + CommandName.with(isOwn ? "restore NAME" : "restore " + folder + "/NAME"));
         var listed = new JsonArray();

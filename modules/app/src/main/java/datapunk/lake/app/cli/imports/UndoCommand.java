@@ -5,17 +5,25 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.bus.store.InputState;
+import datapunk.lake.objects.bucket.BucketUrl;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Undoes an import. */
 @Command(
         name = "undo",
-        description =
-                "Undo an import. Records that other files also contain are kept. Import it again to restore" + " it.")
+        description = "Undo an import, and delete the lake's copies of its files. Records that other files also contain"
+                + " are kept. To reverse it, import your files again.")
 public final class UndoCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -26,13 +34,36 @@ public final class UndoCommand implements Callable<Integer> {
     @Parameters(arity = "1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private String id = "";
 
+    @Option(names = "--yes", description = "Do not ask, even if the lake has the only copy of a file.")
+    private boolean isConfirmed;
+
+    /** The user was told that a download can be deleted, and a restore keeps the files of folders that are gone. */
+    private void confirmLoss(JsonObject ledger, Terminal out) {
+        List<String> gone = ledger.getJsonArray("inputs", JsonArray.of()).stream()
+                .map(JsonObject.class::cast)
+                .filter(input ->
+                        Set.of(InputState.KEPT, InputState.FOLDER).contains(InputState.of(input.getString("state"))))
+                .map(input -> input.getString("path"))
+                .filter(path -> !BucketUrl.isUrl(path) && !Files.exists(Path.of(path)))
+                .toList();
+        if (!gone.isEmpty()) {
+            out.say("These are no longer where you imported them from, so the lake may have the only copy:");
+            gone.forEach(path -> out.say("  " + path));
+            options.requireDeletionConfirmed();
+        }
+    }
+
     @Override
     public Integer call() {
         Terminal out = options.terminal();
         long begun = System.nanoTime();
         try (var lake = options.requireRunning()) {
             String found = ImportIds.find(lake, id);
-            if (ImportRun.isRunning(lake.ledger(found))) {
+            JsonObject ledger = lake.ledger(found);
+            if (!isConfirmed) {
+                confirmLoss(ledger, out);
+            }
+            if (ImportRun.isRunning(ledger)) {
                 out.say("The import is still running. Cancelling it first.");
                 new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> {
                     client.cancel(found);
