@@ -35,8 +35,11 @@ class BackupPageIT extends BrowserTestCase {
         load(Files.writeString(folder.resolve("letter.txt"), "Dear Sam"));
         var members = new MemberLake(lake);
         String member = members.join("Emil").token();
-        Await.until("backups are degraded", () -> readHealth(lake.token()).equals("degraded"));
-        assertEquals("up", readHealth(member));
+        // Other parts can be degraded for a moment while the lake starts.
+        Await.until(
+                "only backups are degraded, which members do not see",
+                () -> readHealth(member).equals("up")
+                        && readHealth(lake.token()).equals("degraded"));
         assertEquals(200, members.send("", "GET", "/health/ready", "").statusCode());
 
         BrowserSession session = signInWithPassword(members);

@@ -1,7 +1,7 @@
 /**
  * Backups, restores and point-in-time recovery.
  *
- * <p>Tests {@code docs/operating/backup.md} and {@code docs/operating/recovery.md}.
+ * <p>Tests {@code docs/operating/backup.md}, {@code docs/operating/restoring.md} and {@code docs/operating/recovery.md}.
  */
 @NullMarked
 package datapunk.lake.acceptance.backup;
