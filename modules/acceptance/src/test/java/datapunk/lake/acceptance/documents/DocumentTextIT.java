@@ -35,6 +35,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
@@ -233,7 +234,9 @@ final class DocumentTextIT {
     @Test
     void aTextThatNoProcessCanReachIsNotPendingForEver() throws Exception {
         try (var _ = pause("media-maintenance")) {
-            importId = lake.loadWithoutSettling(write("far.pdf", INVOICE)).getString("id");
+            List<String> paths = List.of(write("far.pdf", INVOICE).toString());
+            importId = lake.client.startImportOf(paths, List.of(), Map.of(), Optional.of(false));
+            lake.awaitEnd(importId);
             lake.database()
                     .execute("update import set place = 'another host', finished = finished - interval '1 hour'"
                             + " where id = '" + importId + "'");

@@ -17,6 +17,8 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +41,9 @@ class SelectCommandIT {
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("data"), database.url())) {
             LakeProgram.ServingLake lake = program.up();
-            LakeUnderTest.awaitEnd(lake.client(), lake.client().startImport(List.of(file)));
+            LakeUnderTest.awaitEnd(
+                    lake.client(),
+                    lake.client().startImportOf(List.of(file.toString()), List.of(), Map.of(), Optional.of(false)));
             Await.until(
                     "the chat is indexed",
                     () -> program.run("search", "--kind=chat", "--json").json().getInteger("total") == 1_500);

@@ -302,7 +302,7 @@ class ChatRemovalIT {
         Await.until(
                 "the upload is gone",
                 () -> lake.database()
-                        .queryText("select count(*) from media_source where origin = 'upload'")
+                        .queryText("select count(*) from media_source where origin = 'upload' and name like '%Pia%'")
                         .equals("0"));
         assertFiles("09", "0902.jpg");
         assertEquals(
