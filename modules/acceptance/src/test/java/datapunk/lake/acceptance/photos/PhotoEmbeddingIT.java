@@ -115,7 +115,7 @@ class PhotoEmbeddingIT {
             var http = new LakeHttp(lake);
             byte[] blue = TinyPhotoModel.paint(Color.BLUE);
             Path file = Files.write(folder.resolve("away.jpg"), blue);
-            lake.load(file, Files.write(folder.resolve("cut.jpg"), Arrays.copyOf(blue, blue.length - 40)));
+            lake.loadInPlace(file, Files.write(folder.resolve("cut.jpg"), Arrays.copyOf(blue, blue.length - 40)));
             Path moved = Files.move(file, folder.resolve("elsewhere"));
             lake.database().queryText("with gone as (delete from thumbnail where image is not null) select 1");
             TinyPhotoModel.install(lake.dataFolder());
