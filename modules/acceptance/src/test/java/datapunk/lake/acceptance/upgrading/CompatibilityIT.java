@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,6 +36,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integrity")
 class CompatibilityIT {
     private static final Path INPUT = Path.of("../../tools/release/input");
+
+    /** Each has its step in {@code upgrading.md}. */
+    private static final Map<String, String> CHANGED_DEFAULTS =
+            Map.of("setting lake.backup.keep=5", "setting lake.backup.keep=7");
 
     @TempDir
     Path folder;
@@ -83,6 +88,7 @@ class CompatibilityIT {
                     assertEquals(
                             List.of(),
                             released.stream()
+                                    .map(fact -> CHANGED_DEFAULTS.getOrDefault(fact, fact))
                                     .filter(fact -> !offered.contains(fact))
                                     .toList());
                 }

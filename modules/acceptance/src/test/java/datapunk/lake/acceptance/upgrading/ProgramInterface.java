@@ -81,8 +81,12 @@ public final class ProgramInterface {
         String name = "command " + spec.qualifiedName();
         facts.add(name);
         spec.options()
-                .forEach(option ->
-                        Stream.of(option.names()).forEach(flag -> facts.add(name + " " + flag + argument(option))));
+                .forEach(option -> Stream.of(option.names()).forEach(flag -> {
+                    String fact = name + " " + flag + argument(option);
+                    facts.add(fact);
+                    // A flag that can also be left undecided is typed in the same way.
+                    facts.add(fact.replace(": Boolean ", ": boolean "));
+                }));
         spec.positionalParameters().forEach(parameter -> {
             String fact = name + " #" + parameter.index() + argument(parameter);
             facts.add(fact);
