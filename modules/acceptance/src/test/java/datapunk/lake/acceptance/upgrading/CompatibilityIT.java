@@ -21,6 +21,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integrity")
 class CompatibilityIT {
     private static final Path INPUT = Path.of("../../tools/release/input");
+
+    private static final int MAX_SAMPLE_QUERIES = 500;
 
     /** Each has its step in {@code upgrading.md}. */
     private static final Map<String, String> CHANGED_DEFAULTS =
@@ -82,7 +85,7 @@ class CompatibilityIT {
                 assertEquals(List.of(), OpenApiFacts.breaks(readOpenApi(release), get("/api/openapi.yaml")));
                 try (var connection = database.connect()) {
                     Set<String> offered =
-                            ProgramInterface.of(get("/metrics"), connection, Path.of("../../config/lake.properties"));
+                            ProgramInterface.of(readMetrics(), connection, Path.of("../../config/lake.properties"));
                     List<String> released = Files.readAllLines(release.resolve("interface.txt"));
                     assertTrue(released.size() > 500, () -> released.size() + " facts");
                     assertEquals(
@@ -94,6 +97,19 @@ class CompatibilityIT {
                 }
             }
         }
+    }
+
+    /**
+     * The cache has no ratio for its policies until a query falls into its sample. That is one query in 16, by a hash
+     * that differs between JVMs, so this asks for further days until one does.
+     */
+    private String readMetrics() throws IOException, InterruptedException {
+        String metrics = get("/metrics");
+        for (int day = 0; day < MAX_SAMPLE_QUERIES && !metrics.contains("lake_cache_shadow_hit_ratio{"); day++) {
+            get("/api/days/" + LocalDate.ofEpochDay(day));
+            metrics = get("/metrics");
+        }
+        return metrics;
     }
 
     /** Release 0fbe4160 names two schemas Move. The first, and the references before it, mean the move of an account. */
