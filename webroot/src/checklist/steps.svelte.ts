@@ -33,14 +33,14 @@ class Checklist {
   /** Undefined until they are loaded. Members have a name from their invitation, and cannot make backups. */
   get steps(): Step[] | undefined {
     const { session } = lake
-    if (!this.#facts || !session || !imports.loaded) return undefined
+    if (!this.#facts || !session || !imports.loaded || !devices.all) return undefined
     const { hasPassword, hasConnection, hasBackup } = this.#facts
     const hasName = !lake.isOwner || !!session.account.displayName
     const hasFiles = imports.finished.some(({ ledger }) => ledger && !ledger.sample && ledger.status !== 'undone' && ledger.stored + ledger.duplicate > 0)
     const steps: Step[] = [
       { key: session.open ? 'name' : lake.isOwner ? 'profile' : 'password', href: '#/settings/account', isDone: hasName && (session.open || hasPassword) },
       { key: 'files', href: '#/add', isDone: hasFiles },
-      { key: 'phone', href: '#/devices', isDone: !!devices.all?.some((device) => device.own && device.lastMessage) },
+      { key: 'phone', href: '#/devices', isDone: devices.all.some((device) => device.own && device.lastMessage) },
       { key: 'connections', href: '#/settings/connections', isDone: hasConnection },
     ]
     return lake.isOwner ? [...steps, { key: 'backup', href: '#/settings/backup', isDone: hasBackup }] : steps

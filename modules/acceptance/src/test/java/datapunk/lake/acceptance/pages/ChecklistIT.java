@@ -91,6 +91,14 @@ class ChecklistIT extends BrowserTestCase {
                 JsonObject.of("time", "2020-01-01T12:00:00Z", "lat", 52, "lon", 5)
                         .encode());
         syncCalendar();
+        Await.until(
+                "the message of the phone is in the history",
+                () -> lake.client
+                                .devices("GET", "", null)
+                                .getJsonArray("devices")
+                                .getJsonObject(0)
+                                .getString("lastMessage")
+                        != null);
         session.page.reload();
         bar.getByText("Getting started").click();
         assertThat(list.locator("[data-done=false] a")).hasText("Back up to another disk");
