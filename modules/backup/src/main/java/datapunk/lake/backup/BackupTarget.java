@@ -109,7 +109,7 @@ public sealed interface BackupTarget permits BackupFolder, BackupBucket {
                         .warning(() -> "event=backup-damaged why=\"" + e.getMessage() + "\"");
             }
         }
-        found.sort(Comparator.comparing((Entry entry) -> entry.cover().made()).reversed());
+        found.sort(Comparator.comparing(entry -> entry.cover().made(), BackupTimes.newestFirst()));
         return found;
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.backup.night;
 
 import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.BackupTimes;
 import datapunk.lake.backup.Inventory;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.place.BackupChoices;
@@ -77,11 +78,12 @@ final class BackupReport {
                 known(second),
                 manual.stream()
                         .map(last -> new Known(last.location(), last.manifest()))
-                        .filter(last -> last.made().plus(MANUAL).isAfter(Instant.now())));
+                        .filter(last -> BackupTimes.isPlausible(last.made())
+                                && last.made().plus(MANUAL).isAfter(Instant.now())));
     }
 
     private static Optional<Known> newest(Stream<Known> backups) {
-        return backups.max(Comparator.comparing(Known::made));
+        return backups.min(Comparator.comparing(Known::made, BackupTimes.newestFirst()));
     }
 
     /** The newest backup if it lacks files, or else the newest that read the folders: a later one cannot make up for it. */

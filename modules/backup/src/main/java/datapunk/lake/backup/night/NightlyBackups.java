@@ -3,6 +3,7 @@ package datapunk.lake.backup.night;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.BackupTimes;
 import datapunk.lake.backup.Reason;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.backup.place.BackupPlaces;
@@ -25,7 +26,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -214,12 +215,13 @@ final class NightlyBackups implements Runnable {
 
     /** The data folder needs no backup in a night in which the second place had one. */
     private Instant findLast(Listing listing) {
-        Instant made = listing.newest().map(Backup::made).orElse(config.created());
-        Instant last = Collections.max(
-                List.of(made, upToDate.getOrDefault(listing.target().location(), made)));
-        return second.filter(other -> !other.target().equals(listing.target()))
-                .map(other -> Collections.max(List.of(last, findLast(other))))
-                .orElse(last);
+        return Stream.concat(Stream.of(listing), second.stream())
+                .flatMap(place -> Stream.concat(
+                        Stream.of(place.newest().map(Backup::made).orElse(config.created())),
+                        Stream.ofNullable(upToDate.get(place.target().location()))))
+                .filter(BackupTimes::isPlausible)
+                .max(Comparator.naturalOrder())
+                .orElseGet(() -> Instant.now().minus(Duration.ofDays(1)));
     }
 
     /** Returns whether it has written a backup, or failed to. */
@@ -292,7 +294,8 @@ final class NightlyBackups implements Runnable {
 
     /** The first nightly backup is verified at once, and so is the first at a new place or after a failure. */
     private boolean isVerificationDue(Backup newest) {
-        Optional<Verification> last = places.records().findVerification();
+        Optional<Verification> last =
+                places.records().findVerification().filter(found -> BackupTimes.isPlausible(found.time()));
         boolean isNightly = newest.manifest().cover().reason() == Reason.NIGHT;
         Instant now = Instant.now();
         boolean isDue = last.map(found ->

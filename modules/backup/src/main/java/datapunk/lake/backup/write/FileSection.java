@@ -108,7 +108,6 @@ final class FileSection {
     /**
      * Saves the files and writes their list.
      *
-     *
      * @param watch runs a few times a second
      */
     void save(SharedFiles shared, EarlierFiles earlier, Path staging, Writer list, OrderedWork.Watch watch)

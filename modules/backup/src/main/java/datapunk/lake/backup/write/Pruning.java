@@ -3,6 +3,7 @@ package datapunk.lake.backup.write;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.BackupTarget.Entry;
+import datapunk.lake.backup.BackupTimes;
 import datapunk.lake.backup.files.FileList;
 import datapunk.lake.backup.files.UnreadableException;
 import datapunk.lake.backup.key.Protection;
@@ -31,7 +32,7 @@ public record Pruning(BackupTarget target, Path data, Optional<RecoveryKey> key)
         try (var session = target.open(data)) {
             List<Backup> all = new ArrayList<>(Backup.openAll(target.entries(), key));
             all.addAll(elsewhere);
-            all.sort(Comparator.comparing(Backup::made).reversed());
+            all.sort(Comparator.comparing(Backup::made, BackupTimes.newestFirst()));
             for (Backup old : retention.findSurplus(all, ZoneId.systemDefault())) {
                 if (!elsewhere.contains(old)) {
                     session.delete(old.entry().name());

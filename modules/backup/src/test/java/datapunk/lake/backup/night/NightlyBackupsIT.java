@@ -104,11 +104,11 @@ class NightlyBackupsIT {
         return Backup.openAll(new BackupFolder(folder).entries(), new KeyFile(data).find());
     }
 
-    /** Makes an unencrypted backup a week old. */
-    private void age(Backup backup) throws IOException {
+    /** Changes when an unencrypted backup was made. */
+    private static void redate(Backup backup, Instant made) throws IOException {
         Path manifest = Path.of(backup.location(), Manifest.NAME);
         Files.writeString(
-                manifest, Files.readString(manifest).replace(backup.made().toString(), longAgo.toString()));
+                manifest, Files.readString(manifest).replace(backup.made().toString(), made.toString()));
     }
 
     @Test
@@ -125,7 +125,7 @@ class NightlyBackupsIT {
                 second.await("1 backup (");
             }
         }
-        age(in(here).getFirst());
+        redate(in(here).getFirst(), longAgo);
         BackupChoices.update(data, BackupChoices::decline);
         try (var unchanged = new Server(here, 0)) {
             for (int looks = 0; looks < 10; looks++) {
@@ -136,6 +136,34 @@ class NightlyBackupsIT {
         try (var changed = new Server(here, 0)) {
             changed.await("2 backups (");
         }
+    }
+
+    @Test
+    void backupsFromAClockThatWasAheadNeitherStopNorDisplaceNewOnes() throws Exception {
+        Path here = data.resolve("backups");
+        for (int years = 1; years <= 2; years++) {
+            var order = lake.places(here)
+                    .orderNightly(new BackupFolder(here), List.of())
+                    .orElseThrow();
+            redate(
+                    new BackupWriter(lake.describe(), order, (_, _) -> {}).write(),
+                    Instant.now().plus(Duration.ofDays(365L * years)));
+        }
+        lake.execute("insert into generation values (1, 1)");
+        try (var process = new Server(here, 0)) {
+            Await.until(
+                    "the last backup has today's date",
+                    () -> process.nightly
+                            .status()
+                            .last()
+                            .filter(last -> last.made().isBefore(Instant.now()))
+                            .isPresent());
+        }
+        assertEquals(
+                List.of(true, false),
+                in(here).stream()
+                        .map(backup -> backup.made().isBefore(Instant.now()))
+                        .toList());
     }
 
     @Test
@@ -174,7 +202,9 @@ class NightlyBackupsIT {
     void theDestinationOfAnOlderReleaseGoesOnUntilTheKeyIsConfirmed() throws Exception {
         Files.writeString(data.resolve("connections.key"), "secret");
         BackupPlaces places = lake.places(elsewhere);
-        age(new BackupWriter(lake.describe(), places.orderBeforeChange(Reason.UPDATE, true), (_, _) -> {}).write());
+        redate(
+                new BackupWriter(lake.describe(), places.orderBeforeChange(Reason.UPDATE, true), (_, _) -> {}).write(),
+                longAgo);
         lake.execute("insert into generation values (1, 1)");
         try (var process = new Server(elsewhere, 0)) {
             assertEquals(Status.DEGRADED, process.await("2 backups (").status());
