@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param folderId id of the data folder, by which imports find their uploaded originals
  * @param version of the program
  * @param connectionsKey the file with the key for the secrets of connections and second factors; it may be missing
- * @param settings the text of a settings file that has them all
+ * @param settings the text of a settings file that has them all; those from the environment are comments
  */
 public record BackedUpLake(
         DatabaseAddress database,
@@ -27,9 +27,13 @@ public record BackedUpLake(
         Path connectionsKey,
         String settings) {
 
-    /** The texts that a backup keeps beside the data, by their names in it. */
-    public Map<String, String> readExtras() throws IOException {
-        Map<String, String> extras = new TreeMap<>(Map.of(Inventory.SETTINGS, settings));
+    /**
+     * The texts that a backup keeps beside the data, by their names in it. One without encryption gets no comments,
+     * because a password may be in the environment so that it is not on this disk.
+     */
+    public Map<String, String> readExtras(boolean isEncrypted) throws IOException {
+        String saved = isEncrypted ? settings : settings.replaceAll("(?md)^#.*\n", "");
+        Map<String, String> extras = new TreeMap<>(Map.of(Inventory.SETTINGS, saved));
         if (Files.exists(connectionsKey)) {
             extras.put(Inventory.CONNECTIONS_KEY, Files.readString(connectionsKey));
         }

@@ -36,7 +36,7 @@ public record SmallLake(TestDatabase database, Path data) {
                 "1.2",
                 new FileStores(OriginalStore.in(data.resolve("uploads")), Buckets.NONE, data.resolve("tmp")),
                 data.resolve("connections.key"),
-                "lake.port=8443\n");
+                "#lake.oidc.secret=from-the-environment\nlake.port=8443\n");
     }
 
     /** Its places, with this as {@code lake.backup.folder}. */

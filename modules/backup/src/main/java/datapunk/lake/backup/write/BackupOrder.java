@@ -35,7 +35,9 @@ public record BackupOrder(
 
     /** The settings and {@code connections.key} never leave the data folder unencrypted. */
     Map<String, String> readExtras(BackedUpLake lake) throws IOException {
-        return protection.isEncrypted() || target.isInside(lake.data()) ? lake.readExtras() : Map.of();
+        return protection.isEncrypted() || target.isInside(lake.data())
+                ? lake.readExtras(protection.isEncrypted())
+                : Map.of();
     }
 
     /** Whether a backup has all that this one would, so that this one is not needed. */

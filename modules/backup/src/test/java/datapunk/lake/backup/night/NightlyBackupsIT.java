@@ -125,6 +125,7 @@ class NightlyBackupsIT {
                 second.await("1 backup (");
             }
         }
+        assertEquals(Optional.of("lake.port=8443\n"), in(here).getFirst().readExtra(Inventory.SETTINGS));
         redate(in(here).getFirst(), longAgo);
         BackupChoices.update(data, BackupChoices::decline);
         try (var unchanged = new Server(here, 0)) {
@@ -219,6 +220,9 @@ class NightlyBackupsIT {
                     () -> process.nightly.status().last().orElseThrow().encrypted());
             assertEquals(List.of(), process.concerns());
             assertEquals(Optional.of("secret"), in(elsewhere).getFirst().readExtra(Inventory.CONNECTIONS_KEY));
+            assertEquals(
+                    Optional.of(lake.describe().settings()),
+                    in(elsewhere).getFirst().readExtra(Inventory.SETTINGS));
         }
     }
 }
