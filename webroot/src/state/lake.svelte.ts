@@ -207,14 +207,15 @@ class Lake {
     const reconnected = connected && !this.online
     this.online = connected
     if (reconnected) void this.refresh()
-    else if (connected) void firstRefresh.then(() => this.#recheckImports())
+    else if (connected) void firstRefresh.then(() => this.#recheckUnfinished())
     // The lake also closes the connection when the session has ended elsewhere.
     if (!connected) void api.session().catch((e: unknown) => this.report(e))
   }
 
-  /** No message announces the end of an import that finished before the WebSocket opened. */
-  #recheckImports(): void {
-    if (imports.running.length || imports.recent.length) void this.refresh()
+  /** No message announces the end of an import or a first timeline that finished before the WebSocket opened. */
+  #recheckUnfinished(): void {
+    const awaitsTimeline = !!this.summary?.fixes && !this.life && !this.hasOnlyPoints
+    if (imports.running.length || imports.recent.length || awaitsTimeline) void this.refresh()
   }
 
   #receive(f: Frame | PositionFrame): void {

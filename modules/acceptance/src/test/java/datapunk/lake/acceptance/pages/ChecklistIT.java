@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
@@ -99,7 +101,7 @@ class ChecklistIT extends BrowserTestCase {
                                 .getJsonObject(0)
                                 .getString("lastMessage")
                         != null);
-        session.page.reload();
+        reloadAsTheTimelineIsFinished(session);
         bar.getByText("Getting started").click();
         assertThat(list.locator("[data-done=false] a")).hasText("Back up to another disk");
         session.awaitIdle().checkPage("checklist-settings");
@@ -109,6 +111,21 @@ class ChecklistIT extends BrowserTestCase {
         session.awaitText("You have completed all steps.");
         assertThat(list).hasCount(0);
         assertThat(session.go("#/life").byTestId("checklist-bar")).hasCount(0);
+    }
+
+    /** The first response has no timeline yet, and the WebSocket opens too late to announce it. */
+    private void reloadAsTheTimelineIsFinished(BrowserSession session) {
+        Await.until(
+                "the timeline is built",
+                () -> MemberLake.json(200, new MemberLake(lake).send(lake.token(), "GET", "/api/life", ""))
+                                .getJsonObject("life")
+                        != null);
+        session.page.navigate(lake.url() + "/health/ready"); // so that the open page does not get that response
+        session.page.route(
+                "**/api/life?*",
+                route -> route.fulfill(new Route.FulfillOptions().setBody("{\"life\":null}")),
+                new Page.RouteOptions().setTimes(1));
+        session.page.goBack();
     }
 
     private void syncCalendar() throws IOException {
