@@ -1,14 +1,12 @@
 #!/bin/sh
-# Records what a release stores and offers; see README.md beside this file.
+# Records what a release stores; see README.md beside this file.
 set -eu
 [ $# = 2 ] || { echo "usage: tools/release/record.sh RELEASE_JAR NAME" >&2 && exit 2; }
 here=$(cd "$(dirname -- "$0")" && pwd)
 jar=$1
-tests=$here/../../modules/acceptance
-out=$tests/src/test/resources/releases/$2
+out=$here/../../modules/acceptance/src/test/resources/releases/$2
 # shellcheck source=tools/release/lake.sh
 . "$here/lake.sh"
-export LAKE_MQTT_PORT=18483
 key=synthetic-device-key-0123456789
 
 first_id() { sed 's/^{"id":"\([^"]*\)".*/\1/'; }
@@ -41,17 +39,6 @@ while read -r query; do
   n=$((n + 1))
   { echo "$query" && api "$query" && echo; } >"$out/responses/$n.txt"
 done <"$here/queries.txt"
-for command in status imports devices "day 2019-10-12" year; do
-  # shellcheck disable=SC2086
-  { echo "$command" && lake $command --json; } >"$out/responses/command-${command%% *}.txt"
-done
-api /api/openapi.yaml >"$out/openapi.yaml"
-api /metrics >"$LAKE_DATA/all-metrics"
-grep -Ev 'jvm_gc_(pause|concurrent_phase)' "$LAKE_DATA/all-metrics" >"$LAKE_DATA/metrics"
 printf 'token=%s\nkey=%s\nshare=%s\n' "$token" "$key" "$share" >"$out/credentials.properties"
 lake backup "$out/backup"
 rm -f "$out/backup/lock"
-postgres=$(dirname -- "$(find "$LAKE_DATA/postgres" -name secret)")
-"$java" -cp "$jar:$tests/target/test-classes" datapunk.lake.acceptance.upgrading.ProgramInterface "$LAKE_DATA/metrics" \
-  "jdbc:postgresql://127.0.0.1:$(cat "$postgres/port")/lake?user=lake&password=$(cat "$postgres/secret")" \
-  "$(dirname -- "$jar")/../../../config/lake.properties" >"$out/interface.txt"

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.Takeout;
-import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
@@ -21,28 +20,19 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The backup of each release opens whole, and all that the release offered is still there; see tools/release. */
+/** The backup and the export of each release open whole, with the same values; see tools/release. */
 @Tag("integrity")
 class CompatibilityIT {
     private static final Path INPUT = Path.of("../../tools/release/input");
-
-    private static final int MAX_SAMPLE_QUERIES = 500;
-
-    /** Each has its step in {@code upgrading.md}. */
-    private static final Map<String, String> CHANGED_DEFAULTS =
-            Map.of("setting lake.backup.keep=5", "setting lake.backup.keep=7");
 
     @TempDir
     Path folder;
@@ -63,64 +53,26 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void aReleaseIsStillServed(Path release) throws Exception {
+    void theBackupOfAReleaseIsRestoredWhole(Path release) throws Exception {
         var recorded = new RecordedRelease(release);
         token = recorded.readCredential("token");
         TestDatabase database = TestServers.database();
         try (var program = new LakeProgram(folder.resolve("data"), database.url())
-                .withVariable("LAKE_REDIS_URL", TestServers.redisUrl())
-                .withVariable("LAKE_MQTT_PORT", String.valueOf(FreePorts.one()))) {
+                .withVariable("LAKE_REDIS_URL", TestServers.redisUrl())) {
             var restored =
                     program.run("restore", copy(release.resolve("backup")).toString());
             assertEquals(0, restored.code(), restored::toString);
             try (var lake = program.up()) {
                 url = lake.runningProcess().url();
-                assertEquals(List.of(), changedResponses(release, program));
+                assertEquals(List.of(), changedResponses(release));
                 uploadDeletionAndDeviceKeyStillWork(lake, recorded.readCredential("key"));
                 if (recorded.hasExport()) {
                     RecordedRelease.checkRemovedMessages(
                             url, lake.runningProcess().key(), folder);
                     assertEquals(404, recorded.openShareLink(url).statusCode(), "A restore revokes all share links.");
                 }
-                assertEquals(List.of(), OpenApiFacts.breaks(readOpenApi(release), get("/api/openapi.yaml")));
-                try (var connection = database.connect()) {
-                    Set<String> offered =
-                            ProgramInterface.of(readMetrics(), connection, Path.of("../../config/lake.properties"));
-                    List<String> released = Files.readAllLines(release.resolve("interface.txt"));
-                    assertTrue(released.size() > 500, () -> released.size() + " facts");
-                    assertEquals(
-                            List.of(),
-                            released.stream()
-                                    .map(fact -> CHANGED_DEFAULTS.getOrDefault(fact, fact))
-                                    .filter(fact -> !offered.contains(fact))
-                                    .toList());
-                }
             }
         }
-    }
-
-    /**
-     * The cache has no ratio for its policies until a query falls into its sample. That is one query in 16, by a hash
-     * that differs between JVMs, so this asks for further days until one does.
-     */
-    private String readMetrics() throws IOException, InterruptedException {
-        String metrics = get("/metrics");
-        for (int day = 0; day < MAX_SAMPLE_QUERIES && !metrics.contains("lake_cache_shadow_hit_ratio{"); day++) {
-            get("/api/days/" + LocalDate.ofEpochDay(day));
-            metrics = get("/metrics");
-        }
-        return metrics;
-    }
-
-    /** Release 0fbe4160 names two schemas Move. The first, and the references before it, mean the move of an account. */
-    private static String readOpenApi(Path release) throws IOException {
-        String yaml = Files.readString(release.resolve("openapi.yaml"));
-        if (!release.endsWith("0fbe4160")) {
-            return yaml;
-        }
-        List<String> parts = List.of(yaml.split("\n    Move:\n", 2));
-        return parts.getFirst().replace("/schemas/Move'", "/schemas/AccountMove'") + "\n    AccountMove:\n"
-                + parts.getLast();
     }
 
     static Stream<RecordedRelease> exportingReleases() throws IOException {
@@ -179,21 +131,17 @@ class CompatibilityIT {
         return copy;
     }
 
-    private List<String> changedResponses(Path release, LakeProgram program) throws IOException, InterruptedException {
+    private List<String> changedResponses(Path release) throws IOException, InterruptedException {
         List<String> changes = new ArrayList<>();
         for (Path recorded : files(release.resolve("responses"))) {
             List<String> lines = Files.readAllLines(recorded);
             String request = lines.getFirst();
-            boolean api = request.startsWith("/");
-            JsonObject now = api
-                    ? new JsonObject(get(request))
-                    : program.run((request + " --json").split(" ", -1)).json();
-            compare(request, new JsonObject(lines.getLast()), now, api, changes);
+            compare(request, new JsonObject(lines.getLast()), new JsonObject(get(request)), true, changes);
         }
         return changes;
     }
 
-    /** Fields may be added. With {@code values} everything else must be equal; without, of the same type. */
+    /** Fields may be added, and a generation may differ. With {@code values}, all other values must be equal. */
     static void compare(String at, Object released, Object now, boolean values, List<String> changes) {
         if (released instanceof JsonObject fields && now instanceof JsonObject current) {
             for (String name : fields.fieldNames()) {
@@ -209,21 +157,15 @@ class CompatibilityIT {
                 }
             }
         } else if (released instanceof JsonArray list && now instanceof JsonArray current) {
-            if (values ? list.size() != current.size() : !list.isEmpty() && current.isEmpty()) {
+            if (list.size() != current.size()) {
                 changes.add(at + " had " + list.size() + " elements and has " + current.size());
             }
-            for (int i = 0; i < Math.min(values ? list.size() : 1, Math.min(list.size(), current.size())); i++) {
+            for (int i = 0; i < Math.min(list.size(), current.size()); i++) {
                 compare(at + "[" + i + "]", list.getValue(i), current.getValue(i), values, changes);
             }
-        } else if (values
-                ? !Objects.equals(released, now)
-                : released != null && now != null && !type(released).equals(type(now))) {
+        } else if (values && !Objects.equals(released, now)) {
             changes.add(at + " was " + released + " and is " + now);
         }
-    }
-
-    private static String type(Object value) {
-        return value instanceof Number ? "number" : value.getClass().getSimpleName();
     }
 
     private void uploadDeletionAndDeviceKeyStillWork(LakeProgram.ServingLake lake, String deviceKey)

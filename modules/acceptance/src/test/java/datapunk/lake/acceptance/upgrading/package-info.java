@@ -1,5 +1,5 @@
 /**
- * The data and the interfaces of earlier releases, and a newer PostgreSQL.
+ * The data of earlier releases, and a newer PostgreSQL.
  *
  * <p>Tests {@code docs/operating/upgrading.md}.
  */
