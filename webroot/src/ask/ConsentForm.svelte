@@ -2,7 +2,6 @@
   import { onMount, untrack } from 'svelte'
   import { type Fault, giveConsent, type LanguageModel, toFault } from '../api/ask'
   import { findHost } from '../logic/ask'
-  import { separateKinds } from '../logic/kinds'
   import KindPicker from '../settings/KindPicker.svelte'
   import { kinds } from '../state/kinds.svelte'
   import { w } from '../words'
@@ -13,7 +12,7 @@
   let { model, onclose }: { model: LanguageModel; onclose: () => void } = $props()
 
   const s = w.ask.consent
-  let chosen = $state.raw(untrack(() => separateKinds(askStatus.latest?.kinds ?? [])))
+  let chosen = $state.raw(untrack((): string[] => askStatus.latest?.kinds ?? []))
   let fault = $state.raw<Fault | undefined>()
   let isSaving = $state(false)
 

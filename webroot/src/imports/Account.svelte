@@ -4,7 +4,7 @@
   import type { Ledger, LedgerFile } from '../api/types'
   import { bytes, dateTime } from '../words/format'
   import { observationsOf, problemOf } from '../logic/handover'
-  import { describeKinds, moveToPlaces, separateAlbums, separateKinds } from '../logic/kinds'
+  import { describeKinds, moveToPlaces, separateAlbums } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { imports } from '../state/imports.svelte'
@@ -30,8 +30,7 @@
   /** What it brought of each kind of data, with what was left out. */
   const albums = $derived(ledger.files.reduce((sum, file) => sum + (file.elements['albums'] ?? 0), 0))
   const observations = $derived(moveToPlaces(observationsOf(ledger.files), ledger.files.map((file) => file.placeRecords ?? {})))
-  const webPurchases = $derived(ledger.files.reduce((sum, file) => sum + (file.webPurchases ?? 0), 0))
-  const parts = $derived(describeKinds(kinds.all, separateAlbums(observations, albums), webPurchases).filter((k) => k.text || separateKinds(ledger.without).includes(k.name)))
+  const parts = $derived(describeKinds(kinds.all, separateAlbums(observations, albums)).filter((k) => k.text || ledger.without.some((name) => name === k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {
@@ -70,7 +69,7 @@
     </details>
   {/if}
   {#if canUndo(ledger) && parts.length}
-    <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={separateKinds(ledger.without)} id={ledger.id} /></details>
+    <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={ledger.without} id={ledger.id} /></details>
   {/if}
   {#each earlier as e (e.id)}<p class="dim">{w.add.replaced(dateTime(e.started))}</p>{/each}
   <p class="actions">

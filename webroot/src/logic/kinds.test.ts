@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Kind } from '../api/types'
 import { speak, w } from '../words'
-import { addParts, describeKinds, describeRecords, kindName, kindNames, listRecords, moveToPlaces, separateAlbums, separateKinds } from './kinds'
+import { addParts, describeKinds, describeRecords, kindName, kindNames, listRecords, moveToPlaces, separateAlbums } from './kinds'
 import { kindTitle } from './search-rows'
 
 const kinds: Kind[] = [{ name: 'places', observations: ['fix', 'stay', 'activity_sample'] }, { name: 'mail', observations: ['message'] }]
@@ -22,8 +22,6 @@ test('albums belong to the photos, but are not counted as photos', () =>
   expect(describeKinds([{ name: 'photos', observations: ['media'] }], separateAlbums({ memory: 3, media: 5 }, 2))).toEqual([{ name: 'photos', text: '5 photos, 2 albums' }]))
 
 test('names stand in a sentence', () => expect([['mail'], ['mail', 'photos']].map(kindNames)).toEqual(['emails', 'emails and photos']))
-
-test('the calendar is listed as appointments and contacts', () => expect(separateKinds(['mail', 'calendar', 'contacts'])).toEqual(['mail', 'appointments', 'contacts']))
 
 describe.each(['en', 'de'])('in the language %s', (language) => {
   beforeAll(() => {
@@ -56,6 +54,3 @@ describe.each(['en', 'de'])('in the language %s', (language) => {
     for (const [code, say] of Object.entries(w.people.counts)) expect(say(2)).toBe(describeRecords({ [code]: 2 }))
   })
 })
-
-test('purchases from Google are counted with the web history', () =>
-  expect(describeKinds([{ name: 'web', observations: ['purchase'] }, { name: 'money', observations: ['purchase'] }], { purchase: 5 }, 2).map(({ text }) => text)).toEqual(['2 purchases', '3 purchases']))

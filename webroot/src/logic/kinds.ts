@@ -34,12 +34,11 @@ export function describeRecords(records: Record<string, number>): string {
   return [...named, ...(others ? [(named.length ? w.add.otherRecords : w.add.records)(others)] : [])].join(', ')
 }
 
-/** Describes each kind of data. The text of a kind without records is empty. `webPurchases`: those from Google, which do not belong to money. */
-export const describeKinds = (kinds: Kind[], records: Record<string, number>, webPurchases = 0): KindRow[] =>
+/** Describes each kind of data. The text of a kind without records is empty. */
+export const describeKinds = (kinds: Kind[], records: Record<string, number>): KindRow[] =>
   kinds.map(({ name, observations }) => {
     const codes = name === 'photos' ? [...observations, 'album'] : observations
-    const counts: Record<string, number> = { ...records, purchase: name === 'web' ? webPurchases : (records['purchase'] ?? 0) - webPurchases }
-    return { name, text: describeRecords(Object.fromEntries(codes.map((code) => [code, counts[code] ?? 0]))) }
+    return { name, text: describeRecords(Object.fromEntries(codes.map((code) => [code, records[code] ?? 0]))) }
   })
 
 /** The parts of kinds that can be removed on their own, each with the code under which it is counted. */
@@ -81,7 +80,6 @@ export function moveToPlaces(observations: Record<string, number>, sources: Reco
 export const kindName = (name: string): string => w.add.kinds[name]?.name ?? name
 
 /** Such names in a sentence. */
-export const kindNames = (names: string[]): string => new Intl.ListFormat(locale.tag).format(separateKinds(names).map((name) => w.add.kinds[name]?.within ?? name))
+export const kindNames = (names: string[]): string => new Intl.ListFormat(locale.tag).format(names.map((name) => w.add.kinds[name]?.within ?? name))
 
 /** The page lists appointments and contacts separately; `calendar` means both. */
-export const separateKinds = (names: string[]): string[] => [...new Set(names.flatMap((name) => (name === 'calendar' ? ['appointments', 'contacts'] : [name])))]

@@ -103,7 +103,7 @@
     return () => stop.abort()
   })
 
-  const held = $derived(lake.summary ? describeKinds(kinds.all, separateAlbums({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0), lake.summary.webPurchases).filter((k) => k.text) : [])
+  const held = $derived(lake.summary ? describeKinds(kinds.all, separateAlbums({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.text) : [])
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
 </script>

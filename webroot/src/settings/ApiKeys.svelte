@@ -2,7 +2,7 @@
   import { errorText } from '../api/http'
   import { type ApiKey, apiKeys, createApiKey, type NewApiKey, revokeApiKey } from '../api/keys'
   import { clock, dateTime, recentDay } from '../words/format'
-  import { kindName, separateKinds } from '../logic/kinds'
+  import { kindName } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
   import { lake } from '../state/lake.svelte'
@@ -68,7 +68,7 @@
 
 {#snippet row(key: ApiKey)}
   <div class="key" data-testid="api-key">
-    <p><bdi>{key.name}</bdi> <span class="dim">{separateKinds(key.kinds).map(kindName).join(', ')}</span></p>
+    <p><bdi>{key.name}</bdi> <span class="dim">{key.kinds.map(kindName).join(', ')}</span></p>
     <p class="small dim">{s.created(recentDay(key.created))} · {key.last_used ? s.used(w.settings.when(recentDay(key.last_used), clock(key.last_used))) : s.unused}</p>
     {#if key.expires}<p class="small {key.expired ? 'wrong' : 'dim'}">{(key.expired ? s.expired : s.expires)(dateTime(key.expires))}</p>{/if}
   </div>

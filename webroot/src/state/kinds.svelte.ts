@@ -1,7 +1,7 @@
 import { accountStorage } from '../api/http'
 import * as api from '../api/lake'
 import type { ImportId, Kind } from '../api/types'
-import { kindName, separateKinds } from '../logic/kinds'
+import { kindName } from '../logic/kinds'
 import { w } from '../words'
 import { imports } from './imports.svelte'
 import { lake } from './lake.svelte'
@@ -11,7 +11,9 @@ const KEY = 'lake-without'
 
 function kept(): string[] {
   try {
-    return JSON.parse(accountStorage.getItem(KEY) ?? '[]') as string[]
+    const names = JSON.parse(accountStorage.getItem(KEY) ?? '[]') as string[]
+    // The first releases stored both as one kind.
+    return names.flatMap((name) => (name === 'calendar' ? ['appointments', 'contacts'] : [name]))
   } catch {
     return []
   }
@@ -21,12 +23,12 @@ function kept(): string[] {
 class Kinds {
   all = $state.raw<Kind[]>([])
   /** What new files do not bring. This browser remembers it. */
-  without = $state.raw<string[]>(separateKinds(kept()))
+  without = $state.raw<string[]>(kept())
   /** Whether the person is choosing now. Files that have arrived are not read until then. */
   choosing = $state(false)
 
   async load(): Promise<void> {
-    if (!this.all.length) this.all = (await api.kinds()).filter(({ name }) => name !== 'calendar')
+    if (!this.all.length) this.all = await api.kinds()
   }
 
   want(name: string, on: boolean): void {

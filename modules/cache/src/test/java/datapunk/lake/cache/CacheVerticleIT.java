@@ -180,7 +180,7 @@ class CacheVerticleIT {
         time.advanceUntil(process()::receivesHints);
         answer(FIVE);
         awaitUntil(() -> answersInRedis() == 1);
-        String others = "lake:3:{" + database.lakeId + ".11}:g";
+        String others = "lake:4:{" + database.lakeId + ".11}:g";
         send(Request.cmd(Command.SET).arg(others).arg("7"));
         restartWithSnapshot(snapshot);
         assertNotEquals(0, countLearnedKeys(snapshot));

@@ -17,9 +17,6 @@ public final class ElementNames {
     /** Followed by the code of a kind: how many of these items belong to places instead of the kind's group. */
     public static final String PLACES = "#places:";
 
-    /** How many of the purchases belong to money. The others are from Google. */
-    public static final String ORDERS = "#orders";
-
     /** Followed by the code of a kind: how many of these items were read from emails, and go with them. */
     public static final String FROM_EMAILS = "#mail:";
 
@@ -42,7 +39,6 @@ public final class ElementNames {
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
         return name.startsWith(PLACES)
-                || name.equals(ORDERS)
                 || name.startsWith(FROM_EMAILS)
                 || name.startsWith(STATEMENT_LAYOUT)
                 || name.startsWith(POSSIBLE_STATEMENT)

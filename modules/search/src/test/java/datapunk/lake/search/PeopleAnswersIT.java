@@ -211,6 +211,9 @@ class PeopleAnswersIT {
         assertEquals("api-key-forbidden", life.ask(question, Set.of(KindGroup.APPOINTMENTS)));
         assertEquals("2019-03-01 Cinema", life.ask(question, Set.of(KindGroup.APPOINTMENTS, KindGroup.PHOTOS)));
         assertEquals(
-                "2019-04-05", life.ask("last encounters person=Maja", Set.of(KindGroup.CALENDAR, KindGroup.PHOTOS)));
+                "2019-04-05",
+                life.ask(
+                        "last encounters person=Maja",
+                        Set.of(KindGroup.APPOINTMENTS, KindGroup.CONTACTS, KindGroup.PHOTOS)));
     }
 }

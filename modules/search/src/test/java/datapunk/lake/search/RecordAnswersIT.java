@@ -271,7 +271,7 @@ class RecordAnswersIT {
     void aKeyNeedsTheGroupOfTheKind(RecordKind kind) {
         String question = "count " + RecordJson.toCode(kind.subject());
         KindGroup group = SubjectRules.of(kind.subject()).group();
-        Set<KindGroup> others = EnumSet.complementOf(EnumSet.of(group, KindGroup.CALENDAR));
+        Set<KindGroup> others = EnumSet.complementOf(EnumSet.of(group));
 
         assertEquals(life.ask(question), life.ask(question, Set.of(group)));
         assertEquals("api-key-forbidden", life.ask(question, others));

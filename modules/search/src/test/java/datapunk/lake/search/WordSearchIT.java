@@ -155,7 +155,7 @@ class WordSearchIT extends QueryTestCase {
                 .getJsonArray("entries")
                 .getJsonObject(0)
                 .getString("id");
-        var read = new SearchApi.ReadRecord(other, Set.of(KindGroup.CALENDAR), id);
+        var read = new SearchApi.ReadRecord(other, Set.of(KindGroup.APPOINTMENTS, KindGroup.CONTACTS), id);
         assertEquals("Choir", lake.ask(SearchApi.READ, read).texts().title());
     }
 }

@@ -8356,7 +8356,6 @@ components:
         bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}, minItems: 4, maxItems: 4}
         features: {type: object, description: Counts by kind., additionalProperties: {type: integer}}
         albums: {type: integer, description: 'How many records of the kind `memory` are albums, which belong to `photos`.'}
-        webPurchases: {type: integer, description: 'How many records of the kind `purchase` are from Google, and belong to `web`.'}
         sources:
           type: array
           items:
@@ -10026,11 +10025,11 @@ components:
     DataKind:
       type: string
       description: A kind of data. `GET /api/kinds` lists what each includes.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, bookings]
+      enum: [places, health, photos, mail, chats, posts, appointments, contacts, web, documents, devices, money, bookings]
     SelectedKind:
       type: string
       description: A kind of data, or a part of one. `music` and `films` belong to `web`, and `notes` to `documents`.
-      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices, money, bookings, music, films, notes]
+      enum: [places, health, photos, mail, chats, posts, appointments, contacts, web, documents, devices, money, bookings, music, films, notes]
     KindsCounted:
       type: object
       required: [records, placeFiles, quarantined]
@@ -10193,7 +10192,6 @@ components:
               count: {type: integer}
         elements: {type: object, description: 'Counts of the source''s own elements, under the names that it uses.', additionalProperties: {type: integer}}
         observations: {type: object, description: Record counts by kind., additionalProperties: {type: integer}}
-        webPurchases: {type: integer, description: 'How many of its purchases are from Google, and belong to `web`. Absent if none.'}
         placeRecords: {type: object, description: How many of these belong to `places` although their kind does not., additionalProperties: {type: integer}}
         partial: {type: boolean}
         message: {type: [string, 'null'], description: 'Why the file failed or was only partly read, and any assumptions made.'}

@@ -145,7 +145,8 @@ class McpIT {
     @Test
     void onlyAKeyForChatsReadsThem() {
         String chats = accounts.key("chats");
-        String others = accounts.key("places", "health", "photos", "mail", "calendar", "web", "documents", "devices");
+        String others = accounts.key(
+                "places", "health", "photos", "mail", "appointments", "contacts", "web", "documents", "devices");
         String id = Await.value(
                 "the message is indexed",
                 () -> column(call(chats, "search", "{'query':'marzipan'}"), "results", "id").stream()
@@ -244,7 +245,8 @@ class McpIT {
 
     @Test
     void withoutPlacesNothingSaysWhereTheUserWas() {
-        String key = accounts.key("health", "photos", "mail", "calendar", "web", "documents", "devices");
+        String key =
+                accounts.key("health", "photos", "mail", "appointments", "contacts", "web", "documents", "devices");
         JsonObject day = call(key, "get_day", "{'date':'2019-04-22'}");
         assertEquals(List.of("note", "event", "message", "media", "web_visit"), column(day, "items", "kind"));
         JsonObject found = call(key, "search", "{'query':'ramen'}");

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AskIT {
     private static final String KEY = "sk-only-the-owner-knows";
     private static final String ALL =
-            "'places','health','photos','mail','chats','posts','calendar','web','documents','devices'";
+            "'places','health','photos','mail','chats','posts','appointments','contacts','web','documents','devices'";
     private static final String PLANTED = """
             From x@example.org Mon Apr 22 03:00:00 2019
             From: Prize Office <prize@example.org>

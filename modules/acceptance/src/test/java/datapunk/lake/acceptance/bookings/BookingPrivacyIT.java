@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keys read bookings and orders only with their groups, and Google's purchases stay with {@code web}. */
+/** Keys read bookings and orders only with their groups. */
 class BookingPrivacyIT {
     private static final List<String> PATHS = List.of(
             "/api/search?kind=purchase",
@@ -51,20 +53,22 @@ class BookingPrivacyIT {
                 .toList();
     }
 
+    private static Path writeTransactions(Path folder) throws IOException {
+        return Files.writeString(folder.resolve("transactions.csv"), """
+                Time,Transaction ID,Description,Product,Payment method,Status,Amount
+                2024-03-02T08:00:00Z,GPA.1,Chess app,Google Play,Visa,Complete,€3.99
+                """);
+    }
+
     @Test
     void eachGroupHasItsOwnRecords(@TempDir Path folder) throws IOException {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
             var user = new ApiAccount(lake, lake.key());
-            Path google = Files.writeString(folder.resolve("transactions.csv"), """
-                    Time,Transaction ID,Description,Product,Payment method,Status,Amount
-                    2024-03-02T08:00:00Z,GPA.1,Chess app,Google Play,Visa,Complete,€3.99
-                    """);
+            Path google = writeTransactions(folder);
             lake.load(google);
-            ApiAccount web = user.createKey(List.of("web"));
-            List<String> before = readAll(web);
             assertEquals(
-                    4,
-                    before.stream()
+                    3,
+                    readAll(user.createKey(List.of("money"))).stream()
                             .filter(response -> response.contains("Chess app"))
                             .count());
             lake.load(writeMailbox(folder, CONFIRMATION));
@@ -74,34 +78,47 @@ class BookingPrivacyIT {
 
             assertTrue(years.encode().contains("2024"), years::encode);
             assertEquals(years, places.callTool("get_statistics", "{'periods':true}"));
-            assertEquals(before, readAll(web));
-            assertEquals(List.of("amazon", "mail.orders"), listSources(user.createKey(List.of("money"))));
+            assertEquals(List.of("amazon", "google.pay", "mail.orders"), listSources(user.createKey(List.of("money"))));
             assertEquals(List.of("mail.bookings"), listSources(user.createKey(List.of("bookings"))));
             assertEquals(List.of("mail"), listSources(user.createKey(List.of("mail", "places"))));
-            assertFalse(readAll(user.createKey(List.of("money"))).toString().contains("Chess"));
+            assertFalse(readAll(user.createKey(List.of("web"))).toString().contains("Chess"));
             assertEquals(
-                    1,
+                    0,
                     user.send("GET", "/api/export?kind=web", "").body().lines().count());
             assertEquals(
-                    5,
+                    6,
                     user.send("GET", "/api/export?kind=money", "")
                             .body()
                             .lines()
                             .count());
 
-            lake.client.remove("money", Optional.empty());
-            assertEquals(
-                    List.of("3.99 EUR GPA.1"),
-                    list(
-                            JsonObject.of("all", new JsonArray(listRecords(user, "purchase"))),
-                            "all",
-                            "amount",
-                            "currency",
-                            "reference"));
             lake.client.remove("web", Optional.empty());
-            lake.awaitEnd(lake.client.startImport(
-                    List.of(google, SAMPLES.resolve("amazon-orders.csv").toAbsolutePath()), List.of("web"), Map.of()));
-            assertEquals(4, listRecords(user, "purchase").size());
+            assertEquals(6, listRecords(user, "purchase").size());
+            lake.client.remove("money", Optional.empty());
+            assertEquals(List.of(), listRecords(user, "purchase"));
+        }
+    }
+
+    /** The migration gives these codes to the imports that left out {@code web} or {@code money}. */
+    @ParameterizedTest
+    @CsvSource({"'{app_use,google_purchase}', web, amazon", "'{other_purchase,payment}', money, google.pay"})
+    void aStoredChoiceLeavesOutTheSamePurchases(String without, String name, String kept, @TempDir Path folder)
+            throws IOException {
+        try (LakeUnderTest lake = PackageLake.newAccount()) {
+            var user = new ApiAccount(lake, lake.key());
+            List<Path> files = List.of(
+                    writeTransactions(folder),
+                    SAMPLES.resolve("amazon-orders.csv").toAbsolutePath());
+            String id = lake.client.startImport(files, List.of("money"), Map.of());
+            lake.awaitEnd(id);
+            lake.database().execute("update import set without = '%s' where id = '%s'".formatted(without, id));
+
+            JsonObject again = lake.awaitEnd(lake.client.reread(id, false, List.of()));
+            assertEquals(JsonArray.of(name), again.getJsonArray("without"));
+            assertEquals(List.of(kept), listSources(user));
+
+            lake.awaitEnd(lake.client.reread(again.getString("id"), false, List.of(name)));
+            assertEquals(List.of("amazon", "google.pay"), listSources(user));
         }
     }
 }

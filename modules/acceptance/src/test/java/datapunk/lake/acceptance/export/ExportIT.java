@@ -203,7 +203,7 @@ class ExportIT {
                         "kind is needed",
                         "trip=2020-01-01&to=2020-01-02",
                         "cannot be combined",
-                        "kind=calendar&format=ics",
+                        "kind=contacts&format=ics",
                         "not available",
                         "kind=points&originals=true",
                         "only to the whole account",

@@ -42,7 +42,7 @@ class SampleFeaturesIT {
             "kind:posts",
             "has:attachment",
             "kind:notes",
-            "kind:calendar",
+            "kind:appointments",
             "kind:chats",
             "kind:web_visit",
             "%22Season 1%22");

@@ -34,7 +34,7 @@ record Belongings(Account member, TestDatabase database) {
                 "apiKey",
                 account.own(
                                 "POST /api/keys",
-                                "{'name':'Assistant','kinds':['places','health','photos','mail','calendar',"
+                                "{'name':'Assistant','kinds':['places','health','photos','mail','appointments','contacts',"
                                         + "'chats','posts','contacts','web','documents','devices','money','bookings']}")
                         .at("/key"));
         addShareLinks(account, "{'live':true}", "{'live':true}");

@@ -101,7 +101,7 @@ record DeletionCheck(Household household, Account member) {
         return Stream.concat(
                         always,
                         household.redisUrl.stream()
-                                .flatMap(_ -> Stream.of("key lake:3:", "key lake:" + lakeId() + ":limit:")))
+                                .flatMap(_ -> Stream.of("key lake:4:", "key lake:" + lakeId() + ":limit:")))
                 .toList();
     }
 

@@ -73,7 +73,7 @@ final class SubjectCheck {
 
     private String createKeyWithout(KindGroup lacking) {
         String kinds = Stream.of(KindGroup.values())
-                .filter(group -> group != lacking && group != KindGroup.CALENDAR)
+                .filter(group -> group != lacking)
                 .map(group -> "'" + group.code() + "'")
                 .collect(Collectors.joining(","));
         return holder.own("POST /api/keys", "{'name':'No " + lacking.code() + "','kinds':[" + kinds + "]}")

@@ -201,7 +201,7 @@ final class ChatFilesIT {
         lake.client.remove("chats", Optional.empty());
         lake.settle();
         GeofenceAccount chats = createKey("chats");
-        GeofenceAccount others = createKey("documents", "calendar", "photos");
+        GeofenceAccount others = createKey("documents", "appointments", "contacts", "photos");
 
         assertEquals(
                 List.of("00000003-letter.txt", "Quince Cleo", "Quince party", "messages.html"),

@@ -196,7 +196,7 @@ final class EntryTimesIT {
     void contactsAreRemovedAloneOrWithTheCalendar() throws Exception {
         String card = "BEGIN:VCARD\nFN:Mira\nEND:VCARD\n";
         String event = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:3\nDTSTART:20100305T100000Z\nEND:VEVENT\nEND:VCALENDAR\n";
-        Map<String, Long> removed = Map.of("contacts", 1L, "appointments", 1L, "calendar", 2L);
+        Map<String, Long> removed = Map.of("contacts", 1L, "appointments", 1L);
         for (var word : removed.entrySet()) {
             String kind = word.getKey();
             String id = lake.loadWithoutSettling(

@@ -122,7 +122,7 @@ class ExternalServersIT {
                 return redisCli("--scan").contains(":limit:");
             });
             Await.until("the lake subscribes", () -> redisCli("pubsub channels").contains(":hints"));
-            Await.until("the cache uses Redis", () -> redisCli("--scan").contains("lake:3:"));
+            Await.until("the cache uses Redis", () -> redisCli("--scan").contains("lake:4:"));
             assertDone(program.run("backup"));
         }
         try (var connection = postgres.database("postgres").connect();

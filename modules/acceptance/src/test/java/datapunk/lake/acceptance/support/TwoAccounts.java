@@ -172,7 +172,7 @@ public final class TwoAccounts implements AutoCloseable {
 
     /** A new API key of the owner for all kinds of data. */
     public String fullKey() {
-        return key("places", "health", "photos", "mail", "calendar", "web", "documents", "devices");
+        return key("places", "health", "photos", "mail", "appointments", "contacts", "web", "documents", "devices");
     }
 
     public HttpResponse<String> send(String token, String method, String path, String body) {

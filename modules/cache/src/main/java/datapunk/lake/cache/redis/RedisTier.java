@@ -88,7 +88,7 @@ public final class RedisTier {
 
     /** Channel of the hints, as soon as the id of the lake is set. */
     public Optional<String> channel() {
-        return lakeId.isEmpty() ? Optional.empty() : Optional.of("lake:3:" + lakeId + ":hints");
+        return lakeId.isEmpty() ? Optional.empty() : Optional.of("lake:4:" + lakeId + ":hints");
     }
 
     /** Whether Redis is in use. */
@@ -111,7 +111,7 @@ public final class RedisTier {
     }
 
     private String keyPrefix(int shard) {
-        return "lake:3:{" + lakeId + "." + shard + "}:";
+        return "lake:4:{" + lakeId + "." + shard + "}:";
     }
 
     private Request eval(String script, String... keys) {
@@ -330,7 +330,7 @@ public final class RedisTier {
     /** Fails if Redis is read-only or full. */
     private Future<? extends @Nullable Object> writable(Redis fresh) {
         return fresh.send(Request.cmd(Command.SET)
-                        .arg("lake:3:{" + lakeId + "}:probe")
+                        .arg("lake:4:{" + lakeId + "}:probe")
                         .arg("1")
                         .arg("PX")
                         .arg(10_000))

@@ -22,6 +22,7 @@ import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PlayKind;
 import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.PurchaseKind;
 import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.kind.EmailRecords;
@@ -114,9 +115,6 @@ final class ContentSink implements Sink {
             selected = ObservationKind.PLACE;
             count(ElementNames.PLACES + item.kind().code());
         }
-        if (selected == ObservationKind.PURCHASE) {
-            count(ElementNames.ORDERS);
-        }
         boolean isFromEmail = record instanceof ItemRecord item && EmailRecords.include(item.feed());
         if (isFromEmail) {
             count(ElementNames.FROM_EMAILS + selected.code());
@@ -124,7 +122,8 @@ final class ContentSink implements Sink {
         boolean leftOut = !without.isEmpty()
                 && (without.contains(selected)
                         || (isFromEmail && without.contains(ObservationKind.MESSAGE))
-                        || isUnwantedPlay(record));
+                        || isUnwantedPlay(record)
+                        || isUnwantedPurchase(record));
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {
             skippedObservations.add(record);
@@ -168,6 +167,12 @@ final class ContentSink implements Sink {
         String medium = String.valueOf(attributes.getValue("medium", attributes.getValue("header")));
         boolean isAudio = Medium.of(medium).filter(Medium::isAudio).isPresent();
         return without.contains(isAudio ? PlayKind.MUSIC : PlayKind.FILMS);
+    }
+
+    private boolean isUnwantedPurchase(SourceRecord record) {
+        return record instanceof ItemRecord item
+                && item.kind() == ObservationKind.PURCHASE
+                && without.contains(PurchaseKind.of(item.feed()));
     }
 
     private void countIfRepeated(PositionRecord fix) {

@@ -54,7 +54,7 @@ public final class AskService {
         return start(request.owner(), parent, scope -> {
             LlmAccess access = authorise(request.owner());
             listener.onAccepted();
-            Set<KindGroup> allowed = KindGroup.expand(access.kinds());
+            Set<KindGroup> allowed = Set.copyOf(access.kinds());
             var steps =
                     new StepRunner(new ToolRunner(endpoint, request.owner(), allowed, scope), request.zone(), listener);
             Runnable requireConsent = () -> {

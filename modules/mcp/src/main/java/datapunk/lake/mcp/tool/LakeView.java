@@ -99,9 +99,7 @@ public final class LakeView {
     boolean allowsSomeOf(String code) {
         boolean mayBeAboutPlaces =
                 PlaceRecords.KINDS.stream().anyMatch(kind -> kind.code().equals(code));
-        return allowsKind(code)
-                || (mayBeAboutPlaces && allows(KindGroup.PLACES))
-                || (code.equals(ObservationKind.PURCHASE.code()) && allows(KindGroup.WEB));
+        return allowsKind(code) || (mayBeAboutPlaces && allows(KindGroup.PLACES));
     }
 
     List<String> allowedCodes() {

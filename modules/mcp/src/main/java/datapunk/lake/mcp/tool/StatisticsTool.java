@@ -84,8 +84,6 @@ public final class StatisticsTool {
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
         countDivided(view, records, ObservationKind.MEMORY.code(), summary.getLong("albums", 0L), KindGroup.PHOTOS);
-        countDivided(
-                view, records, ObservationKind.PURCHASE.code(), summary.getLong("webPurchases", 0L), KindGroup.WEB);
         countPlaceRecords(view, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);

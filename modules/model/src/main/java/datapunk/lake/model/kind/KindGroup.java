@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 /**
  * What people call several kinds of observations. They choose by these words what an import leaves out, what is
  * exported or removed, and what an API key reads.
- *
- * <p>Each kind is in one group; {@link #CALENDAR} combines two of them.
  */
 public enum KindGroup {
     /** Where the person was: points, stays, ways, trips and saved places. */
@@ -29,28 +27,24 @@ public enum KindGroup {
     CHATS,
     /** Posts on social networks. */
     POSTS,
-    /** {@link #APPOINTMENTS} and {@link #CONTACTS} together. */
-    CALENDAR,
     /** Appointments and tasks. */
     APPOINTMENTS,
     /** The address book. */
     CONTACTS,
-    /** Web pages, searches, films and music, purchases from Google, and what was done in apps. */
+    /** Web pages, searches, films and music, and what was done in apps. */
     WEB,
     /** Notes and other files with text. */
     DOCUMENTS,
     /** Settings, battery and apps of devices, and who used an account from where. */
     DEVICES,
-    /** Payments from bank and card statements, and orders from shops. */
+    /** Payments from bank and card statements, and purchases. */
     MONEY,
     /** Flights, trains, hotels, tickets and other reservations. */
     BOOKINGS;
 
     /** All codes, for help texts. An annotation needs a constant, so a test keeps it complete. */
     public static final String HELP = "places, health, photos, mail, chats, posts, appointments, contacts,"
-            + " calendar (appointments and contacts), web, documents, devices, money, bookings";
-
-    private static final Set<KindGroup> CALENDAR_PARTS = Set.of(APPOINTMENTS, CONTACTS);
+            + " web, documents, devices, money, bookings";
 
     /** The group of a kind. There is no default, because existing keys would read a new kind that nobody has placed. */
     public static KindGroup of(ObservationKind kind) {
@@ -97,14 +91,9 @@ public enum KindGroup {
 
     /** The groups of these kinds. */
     public static Set<KindGroup> of(Collection<ObservationKind> kinds) {
-        Set<KindGroup> groups = kinds.stream()
+        return kinds.stream()
                 .map(KindGroup::of)
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(KindGroup.class)));
-        if (groups.containsAll(CALENDAR_PARTS)) {
-            groups.removeAll(CALENDAR_PARTS);
-            groups.add(CALENDAR);
-        }
-        return groups;
     }
 
     /** The group with this code, if there is one. */
@@ -115,35 +104,21 @@ public enum KindGroup {
     }
 
     /**
-     * The kind whose group has the records of this kind and source. It is their own, except for albums, {@link
-     * PlaceRecords} and purchases from Google.
+     * The kind whose group has the records of this kind and source. It is their own, except for albums and {@link
+     * PlaceRecords}.
      */
     public static ObservationKind selectAs(ObservationKind kind, String feed) {
         if (PlaceRecords.includeAll(kind, feed)) {
             return ObservationKind.PLACE;
         }
-        if (isWebPurchase(kind, feed)) {
-            return ObservationKind.APP_USE;
-        }
         return TakeoutAlbums.isAlbum(kind, feed) ? ObservationKind.MEDIA : kind;
-    }
-
-    /** Whether these are purchases from Google. They belong to {@link #WEB}, whose keys have always read them. */
-    public static boolean isWebPurchase(ObservationKind kind, String feed) {
-        return kind == ObservationKind.PURCHASE && feed.startsWith("google.");
     }
 
     /** All kinds of these groups. */
     public static Set<ObservationKind> kinds(Collection<KindGroup> groups) {
         return Arrays.stream(ObservationKind.values())
-                .filter(kind ->
-                        groups.contains(of(kind)) || (groups.contains(CALENDAR) && CALENDAR_PARTS.contains(of(kind))))
+                .filter(kind -> groups.contains(of(kind)))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(ObservationKind.class)));
-    }
-
-    /** These groups, with a combined one such as the calendar replaced by its parts. */
-    public static Set<KindGroup> expand(Collection<KindGroup> groups) {
-        return kinds(groups).stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The name used on the command line and in the API. */

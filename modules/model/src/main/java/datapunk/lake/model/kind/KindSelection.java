@@ -2,6 +2,7 @@ package datapunk.lake.model.kind;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PlayKind;
+import datapunk.lake.model.PurchaseKind;
 import datapunk.lake.model.SelectableKind;
 import java.util.Collection;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ public final class KindSelection {
     /** The names of some kinds. A part is named only if its group is not. */
     public static List<String> listNames(Set<SelectableKind> kinds) {
         Set<KindGroup> groups = KindGroup.of(kinds.stream()
-                .filter(kind -> !PARTS.contains(kind))
+                .filter(kind -> !PARTS.contains(kind) && kind != PurchaseKind.GOOGLE)
                 .map(SelectableKind::storedKind)
                 .toList());
         Stream<String> parts = PARTS.stream()
@@ -50,7 +51,8 @@ public final class KindSelection {
 
     /** The kinds with these codes. One that only a newer version knows is left out. */
     public static Set<SelectableKind> decode(Collection<String> codes) {
-        return Stream.<SelectableKind>concat(Stream.of(ObservationKind.values()), Stream.of(PlayKind.values()))
+        return Stream.<SelectableKind[]>of(ObservationKind.values(), PlayKind.values(), PurchaseKind.values())
+                .flatMap(Stream::of)
                 .filter(kind -> codes.contains(kind.code()))
                 .collect(Collectors.toSet());
     }
@@ -70,6 +72,9 @@ public final class KindSelection {
             left.addAll(List.of(PlayKind.values()));
         }
         left.removeIf(kind -> others.contains(kind) || others.contains(kind.storedKind()));
+        if (others.contains(ObservationKind.APP_USE)) {
+            left.remove(PurchaseKind.GOOGLE); // They were left out as a part of web.
+        }
         return left;
     }
 

@@ -17,7 +17,7 @@ class KindGroupTest {
     void theHelpTextNamesEveryGroup() {
         assertEquals(
                 Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.toSet()),
-                Set.of(KindGroup.HELP.replaceAll(" \\(.*\\)", "").split(", ", -1)));
+                Set.of(KindGroup.HELP.split(", ", -1)));
     }
 
     @Test
@@ -29,7 +29,7 @@ class KindGroupTest {
     }
 
     @Test
-    void appointmentsAndContactsHaveTheirOwnWordsAndTogetherAreTheCalendar() {
+    void appointmentsAndContactsHaveTheirOwnWords() {
         assertEquals(Set.of(ObservationKind.CONTACT), KindGroup.kinds(Set.of(KindGroup.CONTACTS)));
         assertEquals(
                 Set.of(ObservationKind.EVENT, ObservationKind.TASK), KindGroup.kinds(Set.of(KindGroup.APPOINTMENTS)));
@@ -52,13 +52,13 @@ class KindGroupTest {
 
     @Test
     void aWordMeansAllOfItsKinds() {
-        assertEquals(Optional.of(KindGroup.CALENDAR), KindGroup.of("calendar"));
+        assertEquals(Optional.of(KindGroup.CONTACTS), KindGroup.of("contacts"));
         assertEquals(
                 Set.of(ObservationKind.EVENT, ObservationKind.TASK, ObservationKind.CONTACT),
-                KindGroup.kinds(Set.of(KindGroup.CALENDAR)));
+                KindGroup.kinds(Set.of(KindGroup.APPOINTMENTS, KindGroup.CONTACTS)));
         assertEquals(
                 Set.of(KindGroup.HEALTH, KindGroup.DEVICES),
                 KindGroup.of(List.of(ObservationKind.STEPS, ObservationKind.BATTERY, ObservationKind.SLEEP)));
-        assertEquals(Optional.empty(), KindGroup.of("Calendar"));
+        assertEquals(Optional.empty(), KindGroup.of("calendar"));
     }
 }

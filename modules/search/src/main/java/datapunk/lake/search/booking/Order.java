@@ -1,22 +1,18 @@
 package datapunk.lake.search.booking;
 
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.kind.KindGroup;
 import java.util.Optional;
 
 /**
  * A purchase: a whole order from an email, or one item of an order from Amazon. Texts that are not known are empty.
  *
  * @param id its time is that of the order, or {@link ItemId#NO_TIME}
- * @param group the data that a caller must be allowed to read
  * @param title the goods
  * @param shipment is equal for the items of an order that were shipped together
  * @param email the ID of the email that it came from
  */
 public record Order(
         ItemId id,
-        KindGroup group,
         String title,
         String reference,
         boolean isCancelled,
@@ -28,7 +24,6 @@ public record Order(
     static Order read(StoredRecord record) {
         return new Order(
                 record.id(),
-                KindGroup.of(KindGroup.selectAs(ObservationKind.PURCHASE, record.feed())),
                 record.title(),
                 record.readText("reference"),
                 record.isCancelled(),

@@ -52,8 +52,8 @@ public final class Kinds {
     /** Documents that may reveal places, which only a caller with both groups reads. */
     private static final int WITH_POSITIONS = TRIP + 3;
 
-    /** Purchases from Google belong to web, and the others to money. */
-    private static final int WEB_PURCHASE = TRIP + 4;
+    /** A second number of purchases. Nothing gets it, but stored indexes have it for those from Google. */
+    private static final int FORMER_PURCHASE = TRIP + 4;
 
     /** The first of the numbers for {@link PlaceRecords}, which keep their kinds but belong to places. */
     private static final int ABOUT_PLACES = TRIP + 5;
@@ -68,7 +68,7 @@ public final class Kinds {
         if (number == WITH_POSITIONS) {
             return ObservationKind.DOCUMENT.code();
         }
-        if (number == WEB_PURCHASE) {
+        if (number == FORMER_PURCHASE) {
             return ObservationKind.PURCHASE.code();
         }
         if (number == ALBUM) {
@@ -81,9 +81,6 @@ public final class Kinds {
     public static int of(FeedItem item) {
         if (TakeoutAlbums.isAlbum(item.kind(), item.feed())) {
             return ALBUM;
-        }
-        if (KindGroup.isWebPurchase(item.kind(), item.feed())) {
-            return WEB_PURCHASE;
         }
         if (item.isAboutPlaces()) {
             return ABOUT_PLACES + PlaceRecords.KINDS.indexOf(item.kind());
@@ -102,7 +99,7 @@ public final class Kinds {
         long aboutPlaces = toMask(IntStream.range(ABOUT_PLACES, COUNT));
         long places = groups.contains(KindGroup.PLACES) ? (1L << TRIP) | aboutPlaces : 0;
         long albums = groups.contains(KindGroup.PHOTOS) ? 1L << ALBUM : 0;
-        long purchases = groups.contains(KindGroup.WEB) ? 1L << WEB_PURCHASE : 0;
+        long purchases = groups.contains(KindGroup.MONEY) ? 1L << FORMER_PURCHASE : 0;
         long positions = places != 0 && groups.contains(KindGroup.DOCUMENTS) ? 1L << WITH_POSITIONS : 0;
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)

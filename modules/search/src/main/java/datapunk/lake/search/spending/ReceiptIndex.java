@@ -44,11 +44,7 @@ final class ReceiptIndex {
     private final Map<Price, EqualReceipts> indexed = new ConcurrentHashMap<>();
 
     ReceiptIndex(List<Booking> bookings, List<Order> orders) {
-        group(
-                        orders,
-                        order -> order.reference().isEmpty()
-                                ? order.id()
-                                : List.of(order.group(), order.seller(), order.reference()))
+        group(orders, order -> order.reference().isEmpty() ? order.id() : List.of(order.seller(), order.reference()))
                 .forEach(this::addOrder);
         group(
                         bookings,
@@ -92,7 +88,7 @@ final class ReceiptIndex {
         var receipt = new Receipt(
                 first.id(),
                 ObservationKind.PURCHASE,
-                first.group(),
+                KindGroup.MONEY,
                 first.title() + (items.size() > 1 ? ", …" : ""),
                 first.seller(),
                 first.reference(),

@@ -92,9 +92,7 @@ public final class CallerData implements Closeable {
 
     /** Whether the asker may read a kind of data. */
     public boolean allows(KindGroup group) {
-        boolean isInCalendar = group == KindGroup.APPOINTMENTS || group == KindGroup.CONTACTS;
-        return asker.allowed().contains(group)
-                || (isInCalendar && asker.allowed().contains(KindGroup.CALENDAR));
+        return asker.allowed().contains(group);
     }
 
     /** Returns the result of a query. The rights to it must have been checked. */
@@ -126,9 +124,9 @@ public final class CallerData implements Closeable {
         return allows(KindGroup.BOOKINGS) ? bookings.get() : List.of();
     }
 
-    /** Returns the purchases that the asker may read, cancelled ones too, the earliest first. */
+    /** Returns the purchases if the asker may read them, cancelled ones too, the earliest first. */
     public List<Order> readOrders() {
-        return orders.get().stream().filter(order -> allows(order.group())).toList();
+        return allows(KindGroup.MONEY) ? orders.get() : List.of();
     }
 
     /** Returns the bookings, orders and totals of texts that the asker may read, each purchase once. */

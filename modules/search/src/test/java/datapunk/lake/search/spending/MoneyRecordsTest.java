@@ -240,15 +240,7 @@ class MoneyRecordsTest {
     private static Order order(String seller, String amount, String shipment) {
         var id = new ItemId(20 * Fix.DAY + Fix.DAY / 2, UUID.randomUUID());
         return new Order(
-                id,
-                KindGroup.MONEY,
-                "Kettle",
-                "302-1234567",
-                false,
-                Price.parse(amount, "EUR"),
-                seller,
-                shipment,
-                Optional.empty());
+                id, "Kettle", "302-1234567", false, Price.parse(amount, "EUR"), seller, shipment, Optional.empty());
     }
 
     private static MoneyRecords read(List<BookedPayment> payments, LinkPayment... edits) {

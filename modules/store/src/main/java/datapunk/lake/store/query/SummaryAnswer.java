@@ -72,15 +72,12 @@ final class SummaryAnswer {
         }
         out.writeObjectFieldStart("features");
         long albums = 0;
-        long webPurchases = 0;
         for (Row kind : snapshot.rows("kinds")) {
             out.writeNumberField(kind.getString(0), kind.getLong(1));
             albums += kind.getLong(2);
-            webPurchases += kind.getLong(3);
         }
         out.writeEndObject();
         out.writeNumberField("albums", albums);
-        out.writeNumberField("webPurchases", webPurchases);
         sources(out);
         out.writeNumberField("countries", OverviewAnswer.countCountries(snapshot, row.getInteger(3)));
         out.writeBooleanField("sample", row.getBoolean(4));

@@ -121,7 +121,8 @@ public final class Schema {
             "V106_selections",
             "V107_conversation_participants",
             "V108_pending_payments",
-            "V109_kept_imports");
+            "V109_kept_imports",
+            "V110_kind_groups");
 
     private Schema() {}
 

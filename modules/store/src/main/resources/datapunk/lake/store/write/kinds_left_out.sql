@@ -5,9 +5,9 @@ with counted as (
            array(select k from unnest(q.kinds || r.without) k where counts -> stored_kind(k) is not null group by k order by k)
                as without,
            least(greatest(r.records - r.rejected - r.deleted - r.left_out, 0), (
-               select coalesce(sum(case when k = 'watch' and r.without && '{music,films}' then (
+               select coalesce(sum(case when k in (select stored_kind(part) from unnest(r.without) part) then (
                    select sum(s.n) from support s join stream t on t.shard_key = s.shard_key and t.id = s.stream
-                   where s.shard_key = r.shard_key and s.reading_id = r.id and t.kind = 'watch')
+                   where s.shard_key = r.shard_key and s.reading_id = r.id and t.kind = k)
                    else (counts ->> k)::bigint end), 0)
                from unnest(q.kinds) k
                where k <> all (r.without) and (k <> 'activity_sample' or counts -> 'fix' is null))
@@ -15,7 +15,9 @@ with counted as (
                + (select coalesce(sum((r.elements ->> ('#mail:' || k))::bigint * case
                              when 'message' = any (r.without) then -(k = any (q.kinds))::int
                              else ('message' = any (q.kinds) and k <> all (q.kinds))::int end), 0)
-                  from unnest('{booking,purchase}'::text[]) k where k <> all (r.without))
+                  from unnest('{booking,purchase}'::text[]) k
+                  where k <> all (r.without) and not (k = 'purchase' and (
+                      'other_purchase' = any (r.without) or 'google_purchase' = any (r.without) and k = any (q.kinds))))
                + coalesce(q.plays[array_position(q.play_readings, r.id)], 0)
                + case when 'media' = any (q.kinds) and 'media' = any (r.without)
                       then stored_albums(r.shard_key, r.id) else 0 end

@@ -21,7 +21,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,11 +59,9 @@ public final class KindRoutes {
     }
 
     private static JsonArray codes(KindGroup group) {
-        Set<ObservationKind> kinds = EnumSet.copyOf(KindGroup.kinds(Set.of(group)));
-        if (group == KindGroup.WEB) {
-            kinds.add(ObservationKind.PURCHASE); // Those from Google.
-        }
-        return new JsonArray(kinds.stream().map(ObservationKind::code).toList());
+        return new JsonArray(KindGroup.kinds(Set.of(group)).stream()
+                .map(ObservationKind::code)
+                .toList());
     }
 
     private void count(RoutingContext ctx, Optional<UUID> id) {

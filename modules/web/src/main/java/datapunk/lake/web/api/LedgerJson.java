@@ -7,7 +7,6 @@ import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.model.ElementNames;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindSelection;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -103,11 +102,6 @@ public final class LedgerJson {
         var elements = new TreeMap<>(line.elements());
         elements.keySet().removeIf(ElementNames::isReserved);
         Long repeated = elements.remove(Ledger.REPEATED_FIXES);
-        long webPurchases = line.observations().getOrDefault(ObservationKind.PURCHASE.code(), 0L)
-                - line.elements().getOrDefault(ElementNames.ORDERS, 0L);
-        if (webPurchases > 0) {
-            json.put("webPurchases", webPurchases);
-        }
         return json.put("rejects", reasons(line.rejects()))
                 .put("elements", sorted(elements))
                 .put("repeatedFixes", repeated == null ? 0 : repeated)

@@ -43,7 +43,7 @@ public record Caller(Account account, boolean local, Optional<String> secretHash
     /** The data that the caller may read. A combined group such as the calendar is replaced by its parts. */
     public Set<KindGroup> allowed() {
         List<KindGroup> groups = key.map(ApiKey::kinds).orElse(List.of(KindGroup.values()));
-        return KindGroup.expand(groups);
+        return Set.copyOf(groups);
     }
 
     void attach(RoutingContext ctx) {

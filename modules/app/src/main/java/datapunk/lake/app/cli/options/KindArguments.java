@@ -19,10 +19,6 @@ public final class KindArguments {
                         "Unknown kind of data \"" + word + "\". Use all, or any of: " + String.join(", ", KINDS) + ".");
             }
         }
-        return words.contains("all")
-                ? KINDS.stream()
-                        .filter(kind -> !kind.equals(KindGroup.CALENDAR.code()))
-                        .toList()
-                : words;
+        return words.contains("all") ? KINDS : words;
     }
 }

@@ -1,5 +1,5 @@
 -- The time of the first and last record of some kinds ($4) on each UTC day of some periods ($2 to $3, milliseconds), and
--- whether it is a date or a wall-clock time, to which no zone applies. Purchases that belong to web always count.
+-- whether it is a date or a wall-clock time, to which no zone applies.
 select mail_millis(e.t),
        s.kind <> 'message' and (select i.attributes ?| array ['utcAssumed', 'floating', 'allDay'] from item i
                                 where i.shard_key = $1 and i.stream = s.id and i.t = e.t limit 1) is true
@@ -14,4 +14,4 @@ cross join lateral (select min(i.t) as first, max(i.t) as last from item i
                     where s.feed = 'netflix' and i.shard_key = $1 and i.stream = s.id and i.t between day_first(d.day) and day_last(d.day)
                       and not is_background(s.feed, i.attributes, (select play_choice($1)))) b
 cross join lateral (values (b.first), (nullif(b.last, b.first))) e(t)
-where s.shard_key = $1 and d.keys > 0 and e.t is not null and (s.kind = any ($4) or is_web_purchase(s.kind, s.feed))
+where s.shard_key = $1 and d.keys > 0 and e.t is not null and s.kind = any ($4)
