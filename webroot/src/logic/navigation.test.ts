@@ -19,7 +19,7 @@ it.each([
   ['#/settings/export', 'data'],
   ['#/settings/account', 'account'],
   ['#/devices/phone', 'connections'],
-  ['#/health', undefined],
+  ['#/status', undefined],
 ])('finds the settings of %s', (hash, group) => expect(findSettingsGroup(parseRoute(hash))).toBe(group))
 
 it('counts a trip among the trips', () => {

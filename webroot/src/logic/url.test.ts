@@ -30,7 +30,6 @@ describe('broken links', () => {
   test.each(['', '#', '#/', '#/nowhere', '#/day/2020-13-45', '#/day/', '#/life@1,2', '#/life@200,95,3', '#/life?from=2020-02-01&to=2020-01-01', '#/life?from=x&to=y'])('%s is the life', (hash) =>
     expect(parseRoute(hash)).toEqual({ page: 'life' }),
   )
-  test('links of earlier versions still work', () => expect(parseRoute('#/import/7')).toEqual({ page: 'add', id: '7' }))
 })
 
 test('a code is found in a printed link and nowhere else', () => {

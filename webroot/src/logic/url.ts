@@ -96,8 +96,6 @@ function parseSearch(q: URLSearchParams): SearchOptions | undefined {
 
 const WITH_OPTIONS: Page[] = ['photos', 'mail', 'chats', 'people', 'vitals', 'documents', 'payments', 'browse', 'add']
 
-const OLD_NAMES: Record<string, Page> = { import: 'add', health: 'status' }
-
 /** Parses a hash such as `#/map@13.4,52.5,10?from=2020-01-01&to=2020-02-01`. An unknown page becomes the life. */
 export function parseRoute(hash: string): Route {
   const [path = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2)
@@ -105,7 +103,7 @@ export function parseRoute(hash: string): Route {
   const [name = '', id] = where.split('/', 2)
   const q = new URLSearchParams(search)
   const [from, to] = [q.get('from'), q.get('to')]
-  const page = OLD_NAMES[name] ?? PAGES.find((known) => known === name) ?? 'life'
+  const page = PAGES.find((known) => known === name) ?? 'life'
   const route: Route = { page }
   if (id) route.id = decodeURIComponent(id)
   if (page === 'day' && !isDate(route.id)) return { page: 'life' }

@@ -4,7 +4,7 @@ import type { Point, Series } from '../api/vitals'
 import { mergeDays, neighbours } from '../life/known-days'
 import { dayOf } from '../words/format'
 import { contentTitle } from '../logic/titles'
-import { formatRoute, parseRoute } from '../logic/url'
+import { formatRoute } from '../logic/url'
 import { figuresOf, paceText, stopwatch } from './pace'
 import { inSlots, overall, routeInto, shownOf } from './period'
 import { trendOf } from './trend'
@@ -81,8 +81,4 @@ test('days with measurements count as days, and paging skips the others', () => 
   expect(days.map((d) => d.entries)).toEqual([0, 3, 0])
   expect(neighbours(days, dayOf('2023-01-05'))).toEqual([dayOf('2023-01-01'), dayOf('2023-01-09')])
   expect(neighbours(days, dayOf('2023-01-09'))).toEqual([dayOf('2023-01-05'), undefined])
-})
-
-test('the old address of the Status page still works', () => {
-  expect(parseRoute('#/health')).toEqual({ page: 'status' })
 })

@@ -73,9 +73,6 @@ final class MailVerticle extends VerticleBase {
         bus.answer(MailApi.MESSAGE, request -> json(request.email().owner(), () -> reader.read(request)));
         bus.answer(MailApi.FILE, request -> withinBudget(request.email().owner(), _ -> reader.file(request)));
         bus.answer(MailApi.PEOPLE, request -> json(request.owner(), () -> secrets.mask(people.list(request))));
-        bus.answer(
-                MailApi.CORRESPONDENTS,
-                request -> indexed(index, request.owner(), () -> people.listCorrespondents(request)));
         bus.answer(MailApi.PERSON, request -> json(request.owner(), () -> secrets.mask(people.read(request))));
 
         bus.answer(

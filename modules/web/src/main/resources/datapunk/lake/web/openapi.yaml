@@ -1486,7 +1486,7 @@ paths:
         - {name: parse, in: query, description: 'Whether to recognise filters in `q`, such as "in Tokyo 2019". By default, only without `mode`.', schema: {type: boolean}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}}
         - {$ref: '#/components/parameters/After'}
-        - {name: sort, in: query, description: '`time` is the same as `newest`.', schema: {type: string, enum: [relevance, newest, oldest, time], default: relevance}}
+        - {name: sort, in: query, description: The order of the results., schema: {type: string, enum: [relevance, newest, oldest], default: relevance}}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {name: zone, in: query, description: Time zone for dates in `q` and in the counts., schema: {type: string, default: UTC}}
@@ -1898,35 +1898,6 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MailLabels'}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/mail/correspondents:
-    get:
-      tags: [mail]
-      operationId: mailCorrespondents
-      x-access: member
-      summary: List frequent correspondents who have no contact card.
-      description: Each address is on at least three emails, and has both sent and received some.
-      parameters:
-        - {name: limit, in: query, description: 'The number of people.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-      responses:
-        '200':
-          description: The correspondents, those with most emails first.
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [correspondents, indexing]
-                properties:
-                  correspondents:
-                    type: array
-                    items:
-                      type: object
-                      required: [name, address, emails]
-                      properties:
-                        name: {type: string}
-                        address: {type: string}
-                        emails: {type: integer}
-                  indexing: {type: boolean}
         default: {$ref: '#/components/responses/Problem'}
   /api/mail/messages/{id}:
     get:
@@ -7450,7 +7421,7 @@ components:
           type: object
           required: [state, files, bytes, freeBytes]
           properties:
-            state: {type: string, enum: [none, waiting, running, no-space], description: Only earlier releases return `waiting`.}
+            state: {type: string, enum: [none, running, no-space]}
             files: {type: integer}
             bytes: {type: integer}
             freeBytes: {type: integer}

@@ -161,7 +161,7 @@ class SearchVerticleTest {
 
     @Test
     void theUrlAndTheBodyGiveTheSameRequest() {
-        SearchRequest request = request("q=+a&mode=words&limit=5&after=x&sort=time&from=1970-01-02&to=1970-01-03"
+        SearchRequest request = request("q=+a&mode=words&limit=5&after=x&sort=newest&from=1970-01-02&to=1970-01-03"
                 + "&zone=Asia/Tokyo&kind=mail,trip&kind=web&person=Maren&place=JP&like=a1");
         var filters = new SearchRequest.Filters(
                 new Period(86_400_000, 172_800_000), List.of("mail", "trip", "web"), "Maren", "JP");

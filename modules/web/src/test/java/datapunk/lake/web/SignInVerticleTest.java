@@ -166,17 +166,6 @@ class SignInVerticleTest {
     }
 
     @Test
-    void theCookieOfEarlierVersionsIsRefusedAndDeleted() {
-        try (var rig = new WebRig(folder, false, 1000)) {
-            var old = Map.of("Cookie", "lake_session=" + WebRig.TOKEN);
-            Reply reply = rig.send(HttpMethod.GET, "/api/session", old, NOTHING);
-            assertEquals(401, reply.status());
-            String deleted = reply.headers().get("Set-Cookie");
-            assertTrue(deleted.startsWith("lake_session=;") && deleted.contains("Max-Age=0"), deleted);
-        }
-    }
-
-    @Test
     void signingInWithAWrongTokenIsRefused() {
         try (var rig = new WebRig(folder, false, 1000)) {
             var wrong = new JsonObject().put("token", "wrong").toBuffer();
@@ -210,9 +199,9 @@ class SignInVerticleTest {
     }
 
     @Test
-    void anOpenLakeTakesAStaleCookieForTheOwner() {
+    void anOpenLakeTakesAnyoneForTheOwner() {
         try (var rig = new WebRig(folder, true, 1000)) {
-            Reply reply = rig.send(HttpMethod.GET, "/api/session", Map.of("Cookie", "lake_session=stale"), NOTHING);
+            Reply reply = rig.send(HttpMethod.GET, "/api/session", Map.of(), NOTHING);
             assertEquals(1, reply.json().getJsonObject("account").getInteger("id"));
             assertEquals(true, reply.json().getBoolean("open"));
         }

@@ -133,7 +133,7 @@ class CachePageIT extends BrowserTestCase {
     void everyRequestAfterTheFirstStatesItsGeneration() {
         try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             var tiles = new ConcurrentLinkedQueue<Request>();
-            session.go("#/health").page.onRequest(request -> {
+            session.go("#/status").page.onRequest(request -> {
                 if (request.url().contains("/api/ways/")) {
                     tiles.add(request);
                 }
@@ -149,7 +149,7 @@ class CachePageIT extends BrowserTestCase {
     void answersFromBeforeTheDatabaseWentAwayAreMarked() {
         try (BrowserSession session = open(Screen.PHONE)) {
             session.page.route("**/api/**", CachePageIT::asIfTheDatabaseWereAway);
-            session.go("#/health").byTestId("away").waitFor();
+            session.go("#/status").byTestId("away").waitFor();
             session.assertAccessible();
             session.page.unroute("**/api/**");
             session.awaitTrue("() => !document.querySelector('[data-testid=away]')");

@@ -58,7 +58,6 @@ final class ReadCases {
             GET /api/mail/threads?person={person} | {word}
             GET /api/mail/threads/{mail} | A table for {word}
             GET /api/mail/labels | {word}
-            GET /api/mail/correspondents | Pen friend {word}
             GET /api/mail/messages/{mail} | The soup of {word}
             GET /api/mail/messages/{mail}/original | The soup of {word}
             GET /api/mail/messages/{mail}/parts/{part=1} | The recipe of {word}

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threading by subject, spam and trash, label counts and correspondents. Each test uses its own year. */
+/** Threading by subject, spam and trash, and label counts. Each test uses its own year. */
 class MailListIT {
     private static Path folder;
     private static LakeUnderTest lake;
@@ -139,27 +139,5 @@ class MailListIT {
                         .toList());
         assertEquals(
                 400, http.send(lake.request("/api/mail/threads?junk=maybe")).statusCode());
-    }
-
-    @Test
-    void correspondentsWriteAndAreWrittenToAndHaveNoCard() throws IOException {
-        load(
-                mail("1 May 2013", "me", "Flo", "One"),
-                mail("2 May 2013", "Flo", "me", "Two"),
-                mail("3 May 2013", "Flo", "me", "Three"),
-                mail("4 May 2013", "news", "office", "Four"),
-                mail("5 May 2013", "news", "office", "Five"),
-                mail("6 May 2013", "news", "me", "Six"),
-                mail("7 May 2013", "office", "me", "Seven", "X-Gmail-Labels: Sent"));
-        assertEquals(List.of("Flo flo@example.org 3"), listCorrespondentsExceptAda());
-        lake.load(Files.writeString(
-                folder.resolve("a.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:F\nEMAIL:flo@example.org\nEND:VCARD\n"));
-        assertEquals(List.of(), listCorrespondentsExceptAda());
-    }
-
-    private static List<String> listCorrespondentsExceptAda() {
-        return rows("correspondents", "correspondents", "name", "address", "emails").stream()
-                .filter(row -> !row.startsWith("ada"))
-                .toList();
     }
 }

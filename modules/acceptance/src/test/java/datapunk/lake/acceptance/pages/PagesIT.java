@@ -39,7 +39,7 @@ class PagesIT extends BrowserTestCase {
             "#/settings/connections",
             "#/settings/data",
             "#/settings/account",
-            "#/health",
+            "#/status",
             "#/sessions",
             "#/audit",
             "#/about");

@@ -25,7 +25,7 @@ class VersionIT extends BrowserTestCase {
         assertTrue(commit.matches("[0-9a-f]{8}(-dirty)?"), commit);
 
         try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/health").awaitText("Version test (commit " + commit + ")");
+            session.go("#/status").awaitText("Version test (commit " + commit + ")");
             session.screenshot("status-commit");
         }
         try (var program = new LakeProgram(lake.dataFolder(), lake.database().url())) {

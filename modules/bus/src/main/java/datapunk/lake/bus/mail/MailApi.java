@@ -34,10 +34,6 @@ public final class MailApi {
     /** Returns a page of contacts, by name. */
     public static final Call<ListPeople, Json> PEOPLE = new Call<>("mail.people.list", DEADLINE);
 
-    /** Returns the frequent correspondents who have no contact card. */
-    public static final Call<ListCorrespondents, Json> CORRESPONDENTS =
-            new Call<>("mail.correspondents.list", DEADLINE);
-
     /** Returns a person with a page of shared appointments. Fault {@code contact-unknown}. */
     public static final Call<ReadPerson, Json> PERSON = new Call<>("mail.person.read", DEADLINE);
 
@@ -80,9 +76,6 @@ public final class MailApi {
 
     /** Requests the contacts that contain all words of a query. */
     public record ListPeople(Owner owner, String query, int offset, int limit) implements BusMessage {}
-
-    /** Requests the most frequent correspondents. */
-    public record ListCorrespondents(Owner owner, int limit) implements BusMessage {}
 
     /** Requests a person. The offset and the limit apply to the appointments. */
     public record ReadPerson(Owner owner, String person, int offset, int limit) implements BusMessage {}

@@ -19,8 +19,6 @@ public final class CacheSettings {
     private static final String PREFIX = "lake.cache.";
     private static final String WARMING = PREFIX + "warming";
     private static final String LOG = PREFIX + "log";
-    /** A setting of earlier versions, which had no regions. */
-    private static final String ALL_BYTES = PREFIX + "bytes";
 
     private static final List<String> FIELDS =
             List.of("policy", "bytes", "ttl", "level", "redis", "warming", "staging");
@@ -91,10 +89,6 @@ public final class CacheSettings {
             } else if (key.equals(LOG)) {
                 requestLog = RequestLogMode.of(value)
                         .orElseThrow(() -> invalid(key, "must be one of " + RequestLogMode.names(), value));
-            } else if (key.equals(ALL_BYTES)) {
-                notices.add(ALL_BYTES
-                        + " is no longer a setting. Set lake.cache.tiles.bytes and lake.cache.queries.bytes instead."
-                        + " Their defaults are used.");
             } else {
                 region(key, value);
             }

@@ -4,9 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.mail.header.LabelRole;
 import datapunk.lake.mail.header.Mailbox;
-import datapunk.lake.mail.header.StoredHeaders;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.contact.BirthDate;
 import datapunk.lake.model.correction.Correction.LinkPerson;
@@ -30,11 +28,6 @@ import java.util.stream.Collectors;
 /** Reads contacts and the appointments shared with them. Calls block, and return texts that are not yet masked. */
 public final class People {
     static final Fault UNKNOWN = Fault.missing("contact-unknown", "Contact not found. It may have been removed.");
-
-    private static final int LEAST_EMAILS = 3;
-
-    /** How many frequent addresses are compared with the contacts. */
-    private static final int MOST_CANDIDATES = 1_000;
 
     private final Queries queries;
     private final Directories directories;
@@ -78,28 +71,6 @@ public final class People {
                 .map(People::summary)
                 .toList();
         return new JsonObject().put("people", new JsonArray(page)).put("total", found.size());
-    }
-
-    /** The people with whom most emails were exchanged, without the contacts and the user. */
-    public JsonObject listCorrespondents(MailApi.ListCorrespondents request) {
-        Directory directory = directories.read(request.owner());
-        List<JsonObject> found = queries
-                .list("correspondents", row -> row, request.owner().shard(), LEAST_EMAILS, MOST_CANDIDATES)
-                .await()
-                .stream()
-                .filter(row -> !isSentByUser(new StoredHeaders(row.getJsonObject(2))))
-                .map(row -> Mailbox.parse(row.getString(1)).json().put("emails", row.getLong(0)))
-                .filter(person ->
-                        directory.findByAddress(person.getString("address")).isEmpty())
-                .limit(request.limit())
-                .toList();
-        return new JsonObject().put("correspondents", new JsonArray(found));
-    }
-
-    private static boolean isSentByUser(StoredHeaders headers) {
-        return headers.labels().stream()
-                .map(LabelRole::of)
-                .anyMatch(Set.of(LabelRole.SENT, LabelRole.DRAFTS)::contains);
     }
 
     /** A contact, or an address that no contact has, with a page of appointments. */

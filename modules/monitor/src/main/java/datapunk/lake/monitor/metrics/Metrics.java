@@ -7,17 +7,13 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The metrics of one process: Micrometer's own meters, and the values that modules report. Thread-safe. */
 public final class Metrics implements AutoCloseable {
-    private static final Pattern FLOAT_NOTATION = Pattern.compile("-?\\d+\\.0|-?\\d\\.\\d+E\\d+");
-
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Map<Series, Meter> reportedMeters = new HashMap<>();
     private Map<Series, Double> reported = Map.of();
@@ -40,7 +36,7 @@ public final class Metrics implements AutoCloseable {
         });
         reportedMeters.keySet().retainAll(reported.keySet());
         reported.keySet().forEach(series -> reportedMeters.computeIfAbsent(series, this::register));
-        return registry.scrape().lines().map(Metrics::withIntegers).collect(Collectors.joining("\n", "", "\n"));
+        return registry.scrape();
     }
 
     private Meter register(Series series) {
@@ -59,20 +55,6 @@ public final class Metrics implements AutoCloseable {
 
     private synchronized double value(Series series) {
         return reported.getOrDefault(series, Double.NaN);
-    }
-
-    /** Released metrics write whole numbers as integers, and to Prometheus 2, {@code le="1.0"} is not {@code le="1"}. */
-    private static String withIntegers(String line) {
-        if (!line.startsWith("lake_")) {
-            return line;
-        }
-        int start = line.lastIndexOf(' ') + 1;
-        String series = line.substring(0, start);
-        String value = line.substring(start);
-        return (series.contains(",le=\"") ? series.replace(".0\"} ", "\"} ") : series)
-                + (FLOAT_NOTATION.matcher(value).matches()
-                        ? new BigDecimal(value).stripTrailingZeros().toPlainString()
-                        : value);
     }
 
     @Override

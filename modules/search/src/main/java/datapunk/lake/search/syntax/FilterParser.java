@@ -302,10 +302,9 @@ public final class FilterParser {
         return add(KIND, kind, 0, endOfKind(at));
     }
 
-    /** In an operator, "messages" keeps its released meaning, which excludes chats. */
     private static String kindNamed(String word) {
         String kind = PLURALS.getOrDefault(word, SINGULARS.getOrDefault(word, ""));
-        return kind.isEmpty() ? OPERANDS.getOrDefault(word, word) : kind.equals(MESSAGES) ? "message" : kind;
+        return kind.isEmpty() ? OPERANDS.getOrDefault(word, word) : kind;
     }
 
     /** Whether only other filters or a topic follow a word. */

@@ -98,7 +98,7 @@ class FilterParserTest {
             what photos do I need for a visa | what photos do I need for a visa | ''
             zoo photos                     | ''      | kind=media place=zoo
             messages about rent            | rent    | kind=message,chat
-            x kind:messages                | x       | kind=message
+            x kind:messages                | x       | kind=message,chat
             x kind:chats                   | x       | kind=chats
             payments in 2023               | ''      | kind=payment time=2023-01-01/2023-12-31
             payments overdue               | payments overdue | ''

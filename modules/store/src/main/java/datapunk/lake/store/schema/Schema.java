@@ -122,7 +122,8 @@ public final class Schema {
             "V107_conversation_participants",
             "V108_pending_payments",
             "V109_kept_imports",
-            "V110_kind_groups");
+            "V110_kind_groups",
+            "V111_no_cell_day");
 
     private Schema() {}
 

@@ -76,12 +76,13 @@ final class IndexCheck {
     private static Map<String, Long> storedCells(TestLake lake) throws SQLException {
         return lake.writeConnections.transaction(c -> {
             Map<String, Long> counts = new TreeMap<>();
-            CopyReader.read(
-                    c,
-                    "select cell, day - date '1970-01-01', n from cell_day where shard_key = " + lake.owner.shard(),
-                    row -> {
-                        counts.merge(row.int8() + " " + row.int4(), (long) row.int4(), Long::sum);
-                    });
+            CopyReader.read(c, """
+                    select (c.tile::bigint << 8) | (u.at >> 5),
+                           make_date(c.month / 12, c.month % 12 + 1, u.at & 31) - date '1970-01-01', u.n
+                    from cell_month c cross join lateral unnest(c.at, c.n) as u(at, n)
+                    where c.shard_key =\s""" + lake.owner.shard(), row -> {
+                counts.merge(row.int8() + " " + row.int4(), (long) row.int4(), Long::sum);
+            });
             return counts;
         });
     }

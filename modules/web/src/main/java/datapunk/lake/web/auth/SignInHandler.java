@@ -5,7 +5,6 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -20,14 +19,10 @@ public final class SignInHandler implements Handler<RoutingContext> {
     /** Prefix of the subprotocol that carries a secret. */
     static final String PROTOCOL = "lake.secret.";
 
-    /** Earlier versions kept the access token in this cookie, which browsers also send to other ports. */
-    private static final String OLD_COOKIE = "lake_session";
-
     private static final String KEYS_ADMITTED = SignInHandler.class.getName();
     private static final String SET_UP_ADMITTED = KEYS_ADMITTED + ".setUp";
-    private static final Fault KEY_FORBIDDEN = Fault.user(
-            "api-key-forbidden",
-            "A read-only API key works only on /mcp and for searching. Use the access token for this route.");
+    private static final Fault KEY_FORBIDDEN =
+            Fault.user("api-key-forbidden", "A read-only API key does not work on this route. Use the access token.");
     private static final Fault KEY_WITHOUT_SCHEME =
             Fault.user("token-missing", "Send the API key as \"Authorization: Bearer KEY\".");
 
@@ -52,7 +47,6 @@ public final class SignInHandler implements Handler<RoutingContext> {
         if (reading) {
             ctx.request().pause();
         }
-        deleteOldCookie(ctx);
         waiting.limit(ctx.request(), caller(ctx))
                 .onComplete(
                         caller -> {
@@ -104,16 +98,6 @@ public final class SignInHandler implements Handler<RoutingContext> {
         return Authenticator.isUnknown(error) && access.isOpen()
                 ? Future.succeededFuture(anyone)
                 : Future.failedFuture(error);
-    }
-
-    private static void deleteOldCookie(RoutingContext ctx) {
-        if (ctx.request().getCookie(OLD_COOKIE) != null) {
-            ctx.response()
-                    .addCookie(Cookie.cookie(OLD_COOKIE, "")
-                            .setPath("/")
-                            .setHttpOnly(true)
-                            .setMaxAge(0));
-        }
     }
 
     /** The bearer token of a request, or the secret in its subprotocols. */

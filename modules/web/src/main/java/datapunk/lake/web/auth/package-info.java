@@ -1,4 +1,4 @@
-/** Authentication: tokens, the session cookie, and protection against pages of other sites. */
+/** Authentication: tokens, sessions, and protection against pages of other sites. */
 @NullMarked
 package datapunk.lake.web.auth;
 

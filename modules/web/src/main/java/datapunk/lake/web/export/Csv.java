@@ -2,7 +2,6 @@ package datapunk.lake.web.export;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +18,6 @@ public final class Csv implements ExportFormat {
     private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|\\s*[=+\\-@＝＋－＠]");
 
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\r\n]");
-
-    /** Groups of columns that stand after all others, oldest first, because programs rely on their positions. */
-    private static final List<Pattern> APPENDED = List.of(
-            Pattern.compile("duration_s|(from|to)\\.(name|lon|lat)"),
-            Pattern.compile("(from|to)\\.town|start_zone"),
-            Pattern.compile("mode_detail"));
 
     private final Set<String> found = new LinkedHashSet<>();
     private List<String> columns = List.of();
@@ -52,15 +44,8 @@ public final class Csv implements ExportFormat {
 
     @Override
     public String header(String name) {
-        columns = found.stream().sorted(Comparator.comparingInt(Csv::group)).toList();
+        columns = List.copyOf(found);
         return formatRow(columns.stream());
-    }
-
-    private static int group(String column) {
-        return IntStream.range(0, APPENDED.size())
-                .filter(i -> APPENDED.get(i).matcher(column).matches())
-                .findFirst()
-                .orElse(-1);
     }
 
     @Override

@@ -43,7 +43,6 @@ public final class MailRoutes {
         router.get("/api/mail/messages/:id/original").handler(ctx -> routes.download(ctx, OptionalInt.empty()));
         router.get("/api/mail/messages/:id/parts/:part")
                 .handler(ctx -> routes.download(ctx, OptionalInt.of(part(ctx))));
-        router.get("/api/mail/correspondents").handler(routes::correspondents);
         router.get("/api/people").handler(routes::people);
         router.get("/api/people/:id").handler(routes::person);
     }
@@ -76,11 +75,6 @@ public final class MailRoutes {
     private void message(RoutingContext ctx) {
         boolean images = new Params(ctx.queryParams()).flag("images", false);
         send(ctx, bus, MailApi.MESSAGE, new MailApi.ReadMessage(email(ctx), images));
-    }
-
-    private void correspondents(RoutingContext ctx) {
-        var request = new MailApi.ListCorrespondents(owner(ctx), limit(new Params(ctx.queryParams())));
-        send(ctx, bus, MailApi.CORRESPONDENTS, request);
     }
 
     private void download(RoutingContext ctx, OptionalInt part) {

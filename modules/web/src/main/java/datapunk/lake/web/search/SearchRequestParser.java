@@ -75,7 +75,7 @@ final class SearchRequestParser {
     private static SearchRequest.Sort sort(String text) {
         return switch (text) {
             case "relevance" -> SearchRequest.Sort.RELEVANCE;
-            case "newest", "time" -> SearchRequest.Sort.NEWEST;
+            case "newest" -> SearchRequest.Sort.NEWEST;
             case "oldest" -> SearchRequest.Sort.OLDEST;
             default -> throw invalid("sort", "relevance, newest or oldest", text);
         };

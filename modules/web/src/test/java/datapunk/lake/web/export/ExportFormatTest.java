@@ -74,11 +74,11 @@ class ExportFormatTest {
     }
 
     @Test
-    void csvQuotesTextAndAppendsNewColumnsAfterThoseOfAnyRow() {
+    void csvQuotesTextAndHasTheColumnsOfAllRows() {
         assertEquals("""
-                start,end,mode,seconds,why,duration_s,from.name\r
-                2019-10-12T09:00:00Z,2019-10-12T09:02:00.500Z,train,0; 43; 120,,120,Home\r
-                ,,,,"a, ""b\"\"\",,\r
+                start,end,mode,seconds,duration_s,from.name,why\r
+                2019-10-12T09:00:00Z,2019-10-12T09:02:00.500Z,train,0; 43; 120,120,Home,\r
+                ,,,,,,"a, ""b\"\"\"\r
                 """, file(new Csv(), MOVE, JsonObject.of("why", "a, \"b\"")));
     }
 

@@ -139,10 +139,7 @@ public final class DocumentsCommand implements Callable<Integer> {
         return print(options, client -> client.setOcr(state.equals("on"), languages), DocumentLines::describeStatus);
     }
 
-    @Command(
-            name = "recognise",
-            aliases = "recognize",
-            description = "Read all pages of one PDF with text recognition, even if that is off.")
+    @Command(name = "recognise", description = "Read all pages of one PDF with text recognition, even if that is off.")
     int recognise(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = ID) String id) {
         return print(
                 options,

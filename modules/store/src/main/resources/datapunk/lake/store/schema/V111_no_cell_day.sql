@@ -1,0 +1,2 @@
+-- Nothing reads this view.
+drop view cell_day;
