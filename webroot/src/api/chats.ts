@@ -28,7 +28,7 @@ export interface Position {
 const path = (id: string): string => `/api/chats/${encodeURIComponent(id)}`
 
 export const conversations = (filter: ConversationFilter, limit: number, offset: number, signal: AbortSignal) =>
-  getJson<ConversationPage>(`/api/chats${query({ ...filter, linked: filter.person && 'true', limit, offset })}`, signal)
+  getJson<ConversationPage>(`/api/chats${query({ ...filter, limit, offset })}`, signal)
 
 export const conversation = (id: string, signal: AbortSignal) => getJson<ConversationDetails>(`${path(id)}${query({ zone: viewerZone() })}`, signal)
 

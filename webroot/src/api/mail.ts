@@ -16,8 +16,6 @@ export interface ThreadFilter {
   label?: string | undefined
   /** The ID of a person. */
   person?: string | undefined
-  /** Includes all addresses that are linked to the person. */
-  linked?: string | undefined
   from?: string | undefined
   to?: string | undefined
   /** Leaves out spam and trash, unless that is the label. */

@@ -14,7 +14,7 @@ export type Order = 'name' | 'recent' | 'frequent'
 const path = (id: string): string => `/api/people/${encodeURIComponent(id)}`
 
 export const people = (q: string, sort: Order, limit: number, offset: number, signal: AbortSignal) =>
-  getJson<People>(`/api/people${query({ linked: 'true', q, sort, limit, offset, zone: viewerZone() })}`, signal)
+  getJson<People>(`/api/people${query({ q, sort, limit, offset, zone: viewerZone() })}`, signal)
 
 export const aliases = (id: string, signal: AbortSignal) => getJson<LinkedPerson>(`${path(id)}/aliases`, signal)
 

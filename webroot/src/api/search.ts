@@ -42,7 +42,7 @@ const JSON_BODY = { 'content-type': 'application/json' }
 
 /** The results come without quotes, which would delay them. */
 export async function search(request: SearchRequest, signal: AbortSignal): Promise<SearchResponse> {
-  const given = Object.entries({ ...request, linked: true, quotes: false }).filter(([, value]) => value !== undefined && value !== '')
+  const given = Object.entries({ ...request, quotes: false }).filter(([, value]) => value !== undefined && value !== '')
   const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
   if (query.length <= MAX_QUERY_STRING) return getJson(`/api/search?${query}`, signal)
   const response = await send('/api/search', { method: 'POST', headers: JSON_BODY, body: JSON.stringify(Object.fromEntries(given)), signal })
@@ -52,7 +52,7 @@ export async function search(request: SearchRequest, signal: AbortSignal): Promi
 /** The photos that show the subject of a search, according to Immich. */
 export async function searchImmich({ q, zone, parse, kind, person, place, from, to }: SearchRequest, limit: number, signal: AbortSignal): Promise<ImmichResults> {
   const language = document.documentElement.lang.split('-')[0]
-  const body = JSON.stringify({ q, zone, parse, kind, person, place, from, to, limit, language, linked: true })
+  const body = JSON.stringify({ q, zone, parse, kind, person, place, from, to, limit, language })
   return (await (await send('/api/search/immich', { method: 'POST', headers: JSON_BODY, body, signal })).json()) as ImmichResults
 }
 

@@ -21,7 +21,7 @@ test('a row stands for all its records, also after it has left the page', () => 
 
 test('all results are the search without the rows that lost their tick', () => {
   expect(toSelectionRequest({ isAll: true, toggled: toggle(letter, similar) }, shown, search)).toEqual({
-    search: { q: 'hotel', zone: 'UTC', parse: true, linked: true },
+    search: { q: 'hotel', zone: 'UTC', parse: true },
     ids: ['similar', 'invoice', 'its copy'],
     except: ['letter'],
   })

@@ -19,7 +19,7 @@ export function toSelectionRequest(ticks: Ticks, shown: Row[], search: SearchReq
   const ids = rows.filter((row) => isTicked(row, ticks)).flatMap((row) => row.itemIds ?? [])
   if (!ticks.isAll) return { ids }
   const { q, zone, parse, mode, kind, person, place, from, to, like } = search
-  const given = Object.entries({ q, zone, parse, mode, kind, person, place, from, to, like, linked: true }).filter(([, value]) => value !== undefined && value !== '')
+  const given = Object.entries({ q, zone, parse, mode, kind, person, place, from, to, like }).filter(([, value]) => value !== undefined && value !== '')
   const except = rows.filter((row) => !row.isByMeaning && !isTicked(row, ticks)).flatMap((row) => row.itemIds ?? [])
   return { search: Object.fromEntries(given), ids, except }
 }

@@ -22,7 +22,7 @@
   const suggestions = new Loaded({ key: () => typed, load: async (signal) => (typed && typed !== contact.value ? (await api.people(typed, 'frequent', SUGGESTIONS, 0, signal)).people : []) })
 
   const set = (name: string, value: string) => router.update({ options: { ...options, [name]: value } })
-  const setPerson = (id: string, linked = '') => router.update({ options: { ...options, person: id, linked } })
+  const setPerson = (id: string) => set('person', id)
 
   async function choosePerson() {
     const text = typed.trim()
@@ -33,7 +33,7 @@
     const named = people.filter((found) => found.name.toLowerCase() === text.toLowerCase())
     const [only, ...others] = named.length ? named : people
     isUnknown = !only || others.length > 0
-    if (only && !isUnknown) setPerson(only.id, 'true')
+    if (only && !isUnknown) setPerson(only.id)
   }
 </script>
 

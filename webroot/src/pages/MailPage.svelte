@@ -20,7 +20,7 @@
 
   /** An invalid date is passed on, so that the server explains it. */
   const bound = (date: string | undefined, edge: 'start' | 'end') => (date && Number.isFinite(dayOf(date)) ? hereOn(dayOf(date))[edge] : date || undefined)
-  const filter = $derived({ label: options.label || undefined, person: options.person || undefined, linked: options.linked || undefined, from: bound(options.since, 'start'), to: bound(options.until, 'end') })
+  const filter = $derived({ label: options.label || undefined, person: options.person || undefined, from: bound(options.since, 'start'), to: bound(options.until, 'end') })
   const isReversed = $derived(!!options.since && !!options.until && options.since > options.until)
   const pages = new ThreadPages(() => ({ ...(!isReversed && filter), junk: 'false' }), PAGE_SIZE)
   const labels = new Loaded<api.Labels>({ key: () => '', load: api.labels, isPending: (found) => found.indexing })

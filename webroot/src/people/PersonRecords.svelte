@@ -37,7 +37,7 @@
       <button class="chip" aria-pressed={one === kind} onclick={() => filterRecords({ kind: one })}>{kindTitle(one)} <span class="dim num">{count(counts?.[one] ?? 0)}</span></button>
     {/each}
     {#if year}<button class="chip on" aria-label={w.search.removeFilter(year)} onclick={() => filterRecords({ year: '' }, true)}>{year}<X size={16} strokeWidth={1.75} aria-hidden="true" /></button>{/if}
-    {#if counts?.['message']}<a class="button plain" href={formatRoute({ page: 'mail', options: { person: person.id, linked: 'true' } })}>{w.people.threads}</a>{/if}
+    {#if counts?.['message']}<a class="button plain" href={formatRoute({ page: 'mail', options: { person: person.id } })}>{w.people.threads}</a>{/if}
   </div>
   <LoadState of={pages} />
   {#if pages.value && !rows.length}<p class="dim" role="status">{w.people.noneFiltered}</p>{/if}

@@ -51,7 +51,7 @@ final class SelectBench extends ServerBench {
             time("restore", () -> act(lake, path, "restore"));
 
             new SearchClient(lake).awaitWords(5L * items);
-            String conversation = lake.json("/api/chats?person=whatsapp:Friend%200&linked=true", lake.key())
+            String conversation = lake.json("/api/chats?person=whatsapp:Friend%200", lake.key())
                     .getJsonArray("conversations")
                     .getJsonObject(0)
                     .getString("id");

@@ -64,7 +64,7 @@ final class MailVerticle extends VerticleBase {
         var index = new MailIndex(vertx, pool, database.writers(1), bus.indexPriority(), health);
         var directories = new Directories(pool);
         var people = new People(pool, directories);
-        var threads = new Threads(pool, people);
+        var threads = new Threads(pool);
         var reader = new MessageReader(bus, threads, secrets, parsers);
 
         bus.answer(MailApi.THREADS, request -> indexed(index, request.owner(), () -> threads.list(request)));
@@ -72,7 +72,6 @@ final class MailVerticle extends VerticleBase {
         bus.answer(MailApi.THREAD, request -> indexed(index, request.owner(), () -> threads.thread(request)));
         bus.answer(MailApi.MESSAGE, request -> json(request.email().owner(), () -> reader.read(request)));
         bus.answer(MailApi.FILE, request -> withinBudget(request.email().owner(), _ -> reader.file(request)));
-        bus.answer(MailApi.PEOPLE, request -> json(request.owner(), () -> secrets.mask(people.list(request))));
         bus.answer(MailApi.PERSON, request -> json(request.owner(), () -> secrets.mask(people.read(request))));
 
         bus.answer(

@@ -95,13 +95,13 @@ class PersonResolutionIT {
                 List.of("other@example.com NAME", "whatsapp:Maja FIRST_NAME"),
                 describe(maja.person().suggestions()));
         String id = maja.person().id();
-        assertEquals(Map.of("message", 1L, "event", 1L, "chat", 3L, "media", 1L), search("", id, true));
+        assertEquals(Map.of("message", 1L, "event", 1L, "chat", 3L, "media", 1L), search("", id));
         assertEquals(
                 Map.of("message", 1L, "event", 1L, "chat", 3L, "media", 1L, "contact", 1L),
-                search("with Maja Holm", "", true));
-        assertEquals(Map.of("event", 1L), search("appointments with Maja Holm", "", true));
-        assertEquals(Map.of("message", 1L, "event", 1L, "chat", 1L), search("", id, false));
-        assertEquals(2, search("", "Maja Holm", false).get("message"));
+                search("with Maja Holm", ""));
+        assertEquals(Map.of("event", 1L), search("appointments with Maja Holm", ""));
+        assertEquals(search("", id), search("", "maja@example.org"));
+        assertEquals(Map.of(), search("", "nobody@nowhere.example"));
 
         allowed = Set.of(KindGroup.CONTACTS, KindGroup.PHOTOS);
         PersonHistory limited = read(id);
@@ -114,7 +114,7 @@ class PersonResolutionIT {
         assertEquals("person-unknown", refuse("whatsapp:Maja Holm"));
         allowed = Set.of(KindGroup.CHATS);
         assertEquals("person-unknown", refuse(id));
-        assertEquals(Map.of("chat", 2L), search("", "Maja Holm", true));
+        assertEquals(Map.of("chat", 2L), search("", "Maja Holm"));
     }
 
     @Test
@@ -153,7 +153,7 @@ class PersonResolutionIT {
                 List.of("whatsapp:Maja Holm NAME"),
                 describe(read(other).person().aliases()));
         link(one, "whatsapp:Maja Holm", false);
-        assertEquals(Map.of("contact", 2L), search("", "Maja Holm", true));
+        assertEquals(Map.of("contact", 2L), search("", "Maja Holm"));
         link(one, other, false);
         assertEquals(List.of(), read(one).person().suggestions());
 
@@ -211,7 +211,7 @@ class PersonResolutionIT {
                 files.writeCards("Ida Brandt"),
                 files.writeEmails("From: Ida Brandt <ida@example.org>", "From: Ida Brandt <other@example.org>"));
         link(read("Ida Brandt").person().id(), "other@example.org", false);
-        assertEquals(Map.of("message", 1L, "contact", 1L), search("", "Ida Brandt", true));
+        assertEquals(Map.of("message", 1L, "contact", 1L), search("", "Ida Brandt"));
     }
 
     @Test
@@ -286,10 +286,10 @@ class PersonResolutionIT {
                 .toList();
     }
 
-    private Map<String, Long> search(String text, String person, boolean linked) {
+    private Map<String, Long> search(String text, String person) {
         Request request = Request.automatic(owner, text)
                 .allowed(allowed.toArray(KindGroup[]::new))
-                .filters(new Filters(Period.ALWAYS, List.of(), person, "", linked));
+                .filters(new Filters(Period.ALWAYS, List.of(), person, ""));
         return lake.search(request).hits().stream()
                 .collect(Collectors.groupingBy(SearchHit::kind, Collectors.counting()));
     }

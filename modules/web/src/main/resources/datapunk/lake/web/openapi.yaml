@@ -1491,8 +1491,7 @@ paths:
         - {$ref: '#/components/parameters/To'}
         - {name: zone, in: query, description: Time zone for dates in `q` and in the counts., schema: {type: string, default: UTC}}
         - {name: kind, in: query, description: 'Comma-separated kinds of results, such as `message`, or kinds of data, such as `web`.', schema: {type: string}}
-        - {name: person, in: query, description: Part of a name or address., schema: {type: string}}
-        - {name: linked, in: query, description: 'If true, `person` may be any `PersonId`, and a contact''s full name means that person in all sources, without namesakes.', schema: {type: boolean, default: false}}
+        - {name: person, in: query, description: 'A `PersonId`, or part of a name or address. A contact''s full name means that person in all sources, without namesakes.', schema: {type: string}}
         - {name: place, in: query, description: 'A country, region, town or named place where you were at the time.', schema: {type: string}}
         - {name: like, in: query, description: 'The ID of a result, to find similar ones. With the photo model, a photo gives the 200 closest pictures.', schema: {type: string}}
         - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
@@ -1536,7 +1535,6 @@ paths:
         - {name: zone, in: query, description: Time zone for dates in `q`., schema: {type: string, default: UTC}}
         - {name: kind, in: query, description: As in `/api/search`., schema: {type: string}}
         - {name: person, in: query, description: As in `/api/search`., schema: {type: string}}
-        - {name: linked, in: query, description: As in `/api/search`., schema: {type: boolean, default: false}}
         - {name: place, in: query, description: As in `/api/search`., schema: {type: string}}
       responses:
         '200': {$ref: '#/components/responses/Quotes'}
@@ -1579,7 +1577,6 @@ paths:
         - {name: zone, in: query, description: Time zone for dates in `q`., schema: {type: string, default: UTC}}
         - {name: kind, in: query, description: 'Comma-separated kinds. Unless they include photos, Immich is not asked.', schema: {type: string}}
         - {name: person, in: query, description: Part of the name of a person in the photo., schema: {type: string}}
-        - {name: linked, in: query, description: As in `/api/search`., schema: {type: boolean, default: false}}
         - {name: place, in: query, description: 'A country, region, town or named place.', schema: {type: string}}
       responses:
         '200': {$ref: '#/components/responses/ImmichResults'}
@@ -1857,8 +1854,7 @@ paths:
       parameters:
         - {name: label, in: query, description: 'A Gmail label.', schema: {type: string}}
         - {name: junk, in: query, description: 'If false, spam and trash are left out, unless that is the `label`.', schema: {type: boolean, default: true}}
-        - {name: person, in: query, description: 'An email address, or the ID of a contact.', schema: {type: string}}
-        - {name: linked, in: query, description: 'If true, `person` is resolved as in `/api/people/{id}/aliases`, and all of those aliases count.', schema: {type: boolean, default: false}}
+        - {name: person, in: query, description: 'A `PersonId` or a unique name. All aliases of that person count.', schema: {type: string}}
         - {name: from, in: query, description: 'A UTC date or a timestamp.', schema: {type: string}}
         - {name: to, in: query, description: 'The exclusive end of the period.', schema: {type: string}}
         - {name: after, in: query, description: 'The `next` of the previous page.', schema: {type: string}}
@@ -1957,8 +1953,7 @@ paths:
       parameters:
         - {name: q, in: query, description: 'Words that the title, the name of the contact or the addresses must contain.', schema: {type: string}}
         - {name: service, in: query, description: 'Only the conversations of this service.', schema: {type: string}}
-        - {name: person, in: query, description: 'Only those linked to a person: the ID of a contact, a phone number or an email address.', schema: {type: string}}
-        - {name: linked, in: query, description: 'If true, `person` is resolved as in `/api/people/{id}/aliases`, and all of those aliases count.', schema: {type: boolean, default: false}}
+        - {name: person, in: query, description: 'A `PersonId` or a unique name. All aliases of that person count.', schema: {type: string}}
         - {name: offset, in: query, description: 'The number of conversations to skip.', schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, description: 'The number of conversations.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
       responses:
@@ -2023,36 +2018,31 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /api/people:
     get:
-      tags: [mail]
+      tags: [search]
       operationId: people
-      x-access: member
-      summary: List contacts by name. Cards of the same person are merged.
-      description: |
-        With `linked=true`, the response is a `PeoplePage`, and read-only API keys are accepted. A key gets only the
-        people, dates and counts from the data that it may read.
+      x-access: key
+      security: [{bearer: []}, {apiKey: []}]
+      summary: List your contacts, and everybody whom you have written to or called.
+      description: A key gets only the people, dates and counts from the data that it may read.
       parameters:
-        - {name: linked, in: query, description: 'Whether to join all sources, and to add people without a card whom you have written to or called.', schema: {type: boolean, default: false}}
-        - {name: sort, in: query, description: 'Only with `linked=true`. The default is `name`.', schema: {type: string, enum: [name, recent, frequent]}}
-        - {name: zone, in: query, description: 'Your time zone, for `linked=true`.', schema: {type: string, default: UTC}}
+        - {name: sort, in: query, description: The order of the people., schema: {type: string, enum: [name, recent, frequent], default: name}}
+        - {name: zone, in: query, description: 'Your time zone.', schema: {type: string, default: UTC}}
         - {name: q, in: query, description: 'Words that the names, addresses or details must contain.', schema: {type: string}}
-        - {name: offset, in: query, description: 'The number of contacts to skip.', schema: {type: integer, minimum: 0, default: 0}}
-        - {name: limit, in: query, description: 'The number of contacts.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - {name: offset, in: query, description: 'The number of people to skip.', schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: 'The number of people.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
       responses:
         '200':
-          description: A page of contacts.
+          description: A page of people.
           content:
             application/json:
-              schema:
-                anyOf:
-                  - {$ref: '#/components/schemas/People'}
-                  - {$ref: '#/components/schemas/PeoplePage'}
+              schema: {$ref: '#/components/schemas/PeoplePage'}
         default: {$ref: '#/components/responses/Problem'}
   /api/people/{id}:
     get:
       tags: [mail]
       operationId: person
       x-access: member
-      summary: Get a person with shared appointments, newest first.
+      summary: Get the cards of one contact, and the appointments of their addresses, newest first.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of a contact, or an email address.', schema: {type: string}}
         - {name: offset, in: query, description: 'The number of appointments to skip.', schema: {type: integer, minimum: 0, default: 0}}
@@ -2110,7 +2100,7 @@ paths:
       security: [{bearer: []}, {apiKey: []}]
       summary: Get a person with the dates and counts of their records in all sources.
       description: |
-        To list the records themselves, use `/api/search?person=ID&linked=true&sort=newest`.
+        To list the records themselves, use `/api/search?person=ID&sort=newest`.
       parameters:
         - {name: id, in: path, required: true, description: 'A `PersonId`, or a name that only one person has.', schema: {type: string}}
         - {name: zone, in: query, description: 'The time zone in which years are counted.', schema: {type: string, default: UTC}}
@@ -9459,7 +9449,7 @@ components:
         search:
           type: object
           description: |
-            The parameters `q`, `mode`, `parse`, `from`, `to`, `kind`, `person`, `place`, `like`, `linked` and `zone` of
+            The parameters `q`, `mode`, `parse`, `from`, `to`, `kind`, `person`, `place`, `like` and `zone` of
             `/api/search`. It selects the results that have all words, and never those that match only by meaning.
           additionalProperties: true
         person: {type: string, description: 'An ID or a unique name. It selects the records of the person, and their cards.'}
@@ -10993,19 +10983,6 @@ components:
         attachments: {type: array, items: {$ref: '#/components/schemas/MailAttachment'}}
         notices: {type: array, items: {$ref: '#/components/schemas/MailNotice'}}
         unavailable: {description: Why the original cannot be read., oneOf: [{$ref: '#/components/schemas/MailNotice'}, {type: 'null'}]}
-    ContactRow:
-      type: object
-      required: [id, name, addresses]
-      properties:
-        id: {type: string}
-        name: {type: string}
-        addresses: {type: array, items: {type: string}}
-    People:
-      type: object
-      required: [people, total]
-      properties:
-        people: {type: array, items: {$ref: '#/components/schemas/ContactRow'}}
-        total: {type: integer}
     ContactCard:
       type: object
       required: [id, name, text, links, source, earlierText]

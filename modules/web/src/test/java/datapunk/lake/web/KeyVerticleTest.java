@@ -46,6 +46,7 @@ class KeyVerticleTest {
             "GET /api/bookings",
             "GET /api/answers/suggestions",
             "GET /api/search/status",
+            "GET /api/people",
             "GET /api/people/{id}/aliases",
             "GET /api/people/{id}/history",
             "POST /mcp");

@@ -201,7 +201,7 @@ class ImapSyncIT {
                     "INBOX 1 of 1, Éléments envoyés 1 of 1, Tout 1 of 3, Éléments supprimés.Vieux 0 of 1",
                     client.showCounts(id));
             lake.settle();
-            assertTrue(client.get("people?linked=true").encode().contains("Ida Berg"));
+            assertTrue(client.get("people").encode().contains("Ida Berg"));
         }
     }
 

@@ -67,12 +67,10 @@ final class ReadCases {
             GET /api/chats/{conversation}/messages?around={chatMessage} | A walk with {word}
             GET /api/chats/messages/{chatMessage} | {conversation}
             GET /api/people | {word}
-            GET /api/people?linked=true | {word}
             GET /api/people/{person}/aliases | {word}
             GET /api/people/{person}/history | {word}
             GET /api/people/{person}/portrait | image/jpeg
-            GET /api/search?person={person}&linked=true | {word}
-            GET /api/mail/threads?person={person}&linked=true | {word}
+            GET /api/search?person={person} | {word}
             GET /api/people/{person} | Dinner with {word}
             GET /api/export?kind=points | {lat}
             GET /api/export?kind=items&format=csv | The soup of {word}
@@ -178,7 +176,7 @@ final class ReadCases {
                 .forEach(read -> all.add(new Read(Request.of(read[0]), read[1])));
         all.add(new Read(Request.of("POST /api/search", "{'q':'ramen'}"), "{word}"));
         all.add(new Read(Request.of("POST /api/search/quotes", "{'q':'whose soup is ready'}"), "{word}"));
-        all.add(new Read(Request.of("GET /api/people?linked=true&sort=recent").using("apiKey"), "{word}"));
+        all.add(new Read(Request.of("GET /api/people?sort=recent").using("apiKey"), "{word}"));
         all.add(new Read(Request.of("GET /api/search/status").using("session"), "'indexed':{indexed},"));
         all.add(new Read(Request.of("GET /api/session").using("session"), "'id':{number},"));
         all.add(new Read(

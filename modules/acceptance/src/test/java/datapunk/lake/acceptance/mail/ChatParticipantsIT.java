@@ -201,8 +201,7 @@ class ChatParticipantsIT {
                         listChats(messages, ApiAccount.list(new JsonObject(response.body()), "aliases", "id"));
                 assertEquals(
                         expected,
-                        ApiAccount.list(
-                                http.json("/api/chats?limit=200&linked=true&person=" + id), "conversations", "id"),
+                        ApiAccount.list(http.json("/api/chats?limit=200&person=" + id), "conversations", "id"),
                         person);
                 expected.forEach(_ -> found.add(person));
             }

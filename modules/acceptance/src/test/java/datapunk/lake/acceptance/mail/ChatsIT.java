@@ -201,7 +201,7 @@ class ChatsIT {
     }
 
     @Test
-    void aContactHasTheConversationsOfTheirNumberAndNotThoseOfTheirName() throws IOException {
+    void aContactHasTheConversationsOfTheirNumberAndOfTheirFullName() throws IOException {
         lake.load(
                 write("all.vcf", "BEGIN:VCARD\nVERSION:3.0\nFN:Dora Lind\nTEL;TYPE=CELL:0171 2345678\nEND:VCARD\n"),
                 write("sms.xml", """
@@ -217,7 +217,7 @@ class ChatsIT {
                         "20/05/2013, 12:02 - Finn: Hi"));
         String person = column(http.json("/api/people?q=dora"), "people", "id").getFirst();
         JsonObject linked = http.json("/api/chats?person=" + person);
-        assertEquals(List.of("sms", "whatsapp"), column(linked, "conversations", "service"));
+        assertEquals(List.of("sms", "whatsapp", "whatsapp"), column(linked, "conversations", "service"));
         JsonObject sms = list(linked, "conversations").getFirst();
         assertEquals("Dora Lind", sms.getJsonObject("contact").getString("name"));
         JsonObject page = http.json("/api/chats/" + sms.getString("id") + "/messages");
@@ -291,7 +291,6 @@ class ChatsIT {
             assertEquals("400 parameter-malformed", problem(messages + query), query);
         }
         assertEquals("400 parameter-malformed", problem("/api/chats/1-1-1-1-1"));
-        assertEquals("400 parameter-malformed", problem("/api/chats?person=Ivo"));
-        assertEquals("404 contact-unknown", problem("/api/chats?person=" + other));
+        assertEquals("404 person-unknown", problem("/api/chats?person=" + other));
     }
 }

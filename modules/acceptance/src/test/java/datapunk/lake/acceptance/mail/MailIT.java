@@ -177,6 +177,7 @@ class MailIT {
         assertEquals(List.of("offer 1", "plan 2"), threads("person=zoe@EXAMPLE.org"));
         assertEquals(List.of("offer 1"), threads("person=zoe@example.org&label=Inbox"));
         assertEquals(List.of(), threads("label=Unknown"));
+        assertEquals(List.of(), threads("person=nobody@example.org"));
         assertEquals(
                 List.of("Inbox", "Sent", "Work"),
                 http.json("/api/mail/labels").getJsonArray("labels").getList());
@@ -316,17 +317,13 @@ class MailIT {
 
     @Test
     void invalidRequestsAreExplained() {
-        for (String path : List.of(
-                "mail/threads?person=Ada",
-                "mail/threads?after=x",
-                "mail/threads?limit=0",
-                "mail/threads/x",
-                "people/Ada")) {
+        for (String path : List.of("mail/threads?after=x", "mail/threads?limit=0", "mail/threads/x", "people/Ada")) {
             assertProblem(400, "parameter-malformed", "/api/" + path);
         }
         for (long time : List.of(Long.MIN_VALUE + 1, Long.MIN_VALUE, 0L, Long.MAX_VALUE - 1, ItemId.NO_TIME)) {
             assertProblem(404, "mail-unknown", "/api/mail/threads/" + new ItemId(time, new UUID(1, 1)).text());
         }
+        assertProblem(404, "person-unknown", "/api/mail/threads?person=Nobody");
         assertProblem(404, "contact-unknown", "/api/people/" + newest(2010));
     }
 

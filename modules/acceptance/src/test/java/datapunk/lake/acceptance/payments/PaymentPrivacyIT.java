@@ -42,7 +42,7 @@ class PaymentPrivacyIT {
             "/api/search/quotes?q=how+much+is+the+rent",
             "/api/search/status",
             "/api/answers/suggestions",
-            "/api/people?linked=true");
+            "/api/people");
     private static final Map<String, String> TOOLS = Map.of(
             "get_day", "{'date':'2024-03-27','days':14}",
             "search", "{'from':'2024-01-01'}",

@@ -11,10 +11,14 @@ import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.app.client.EditClient;
+import datapunk.lake.sample.picture.Landscape;
+import datapunk.lake.sample.picture.Scenery;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +62,10 @@ class PeopleIT {
             20/03/2022, 09:15 - Ida Brandt: Who is coming?
             20/03/2022, 09:16 - Bee / Work: I am.
             20/03/2022, 09:17 - Tom Falk: So am I.
+            """;
+
+    private static final String SIDECAR = """
+            {"title": "a.png", "photoTakenTime": {"timestamp": "1620900000"}, "people": [{"name": "Ida Brandt"}]}
             """;
 
     @TempDir
@@ -124,7 +132,11 @@ class PeopleIT {
     }
 
     private static List<String> list(String path, String list, String field) {
-        return EditClient.objects(http.json(path).getJsonArray(list))
+        return column(http.json(path), list, field);
+    }
+
+    private static List<String> column(JsonObject response, String list, String field) {
+        return EditClient.objects(response.getJsonArray(list))
                 .map(row -> row.getString(field))
                 .toList();
     }
@@ -160,7 +172,7 @@ class PeopleIT {
     }
 
     private void assertCounts(int records, int conversations, int threads) {
-        String filter = "?linked=true&person=" + ida;
+        String filter = "?person=" + ida;
         assertEquals(
                 List.of(records, records, conversations, threads),
                 List.of(
@@ -189,14 +201,13 @@ class PeopleIT {
     @Test
     void commandsChangeWhatAllRoutesFind() {
         assertCounts(5, 3, 1);
-        assertEquals(1, http.json("/api/chats?person=" + ida).getInteger("total"));
         assertEquals(
                 1, http.json("/api/people/whatsapp%3ABee%20%2F%20Work/history").getInteger("records"));
         assertContains(
                 run(0, "people", "ida", "--sort=recent", "--limit=1", "--zone=UTC"), IDA, "2022-03-20", "--offset 1");
         assertContains(
                 run(0, "people", "show", IDA, "--zone=UTC"), "First contact: 2018-01-15", "matched by name", "Tea?");
-        assertContains(run(0, "search", "--linked", "--person", ida), "5 results");
+        assertContains(run(0, "search", "--person", ida), "5 results");
         assertContains(run(1, "people", "show", "Ida"), "2 people match");
         assertContains(run(1, "people", "link", IDA, "ib@wrok.example"), "ib@wrok.example", "not found");
         assertContains(run(1, "people", "link", IDA, "telegram:Tom Falk"), "Did you mean whatsapp:Tom Falk?");
@@ -214,6 +225,34 @@ class PeopleIT {
     }
 
     @Test
+    void thePageTheCommandTheApiAndMcpMeanTheSamePerson() throws IOException {
+        Path photo = Files.write(folder.resolve("a.png"), Landscape.png(1_620_900_000, 7.9, Scenery.MOUNTAINS, 0));
+        upload(new LakeHttp.Upload(photo), write("a.png.json", SIDECAR));
+        GeofenceAccount key = createKey("chats", "mail", "contacts", "photos");
+        JsonObject page = http.json("/api/search?sort=newest&quotes=false&zone=UTC&person=" + ida);
+        assertEquals(List.of("chat", "media", "chat", "chat", "chat", "message"), column(page, "results", "kind"));
+        for (String person : List.of(ida, "ida@example.org", "01715550123", "photos:" + IDA)) {
+            String encoded = URLEncoder.encode(person, StandardCharsets.UTF_8);
+            for (JsonObject found : List.of(
+                    new JsonObject(run(0, "search", "--sort=newest", "--json", "--person", person)),
+                    key.get("/api/search?sort=newest&person=" + encoded),
+                    callTool(key, "search", "{'sort':'newest','person':'" + person + "'}"))) {
+                assertEquals(column(page, "results", "id"), column(found, "results", "id"), person);
+            }
+            assertEquals(3, http.json("/api/chats?person=" + encoded).getInteger("total"), person);
+            assertEquals(List.of("News of 2018"), list("/api/mail/threads?person=" + encoded, "threads", "subject"));
+        }
+        for (JsonObject listed : List.of(
+                http.json("/api/people?sort=recent&zone=UTC"),
+                new JsonObject(run(0, "people", "--sort=recent", "--json")),
+                key.get("/api/people?sort=recent"),
+                callTool(key, "list_people", "{'sort':'recent'}"))) {
+            JsonObject first = listed.getJsonArray("people").getJsonObject(0);
+            assertEquals(List.of(ida, 6), List.of(first.getString("id"), first.getInteger("records")));
+        }
+    }
+
+    @Test
     void aKeyLearnsNothingAboutOtherKinds() {
         run(0, "people", "link", IDA, NICKNAME);
         GeofenceAccount all = createKey("chats", "mail", "contacts");
@@ -228,7 +267,7 @@ class PeopleIT {
         GeofenceAccount mail = createKey("mail", "contacts");
         for (JsonObject seen : List.of(
                 mail.get("/api/people/" + ida + "/history"),
-                mail.get("/api/people?linked=true").getJsonArray("people").getJsonObject(0),
+                mail.get("/api/people").getJsonArray("people").getJsonObject(0),
                 callTool(mail, "get_person", "{'id':'Ida Brandt'}"),
                 callTool(mail, "list_people", "{}").getJsonArray("people").getJsonObject(0))) {
             assertEquals(1, seen.getInteger("records"));
@@ -239,16 +278,17 @@ class PeopleIT {
                 404,
                 mail.send("GET", "/api/people/whatsapp%3ABee%20%2F%20Work/aliases", "")
                         .statusCode());
-        for (String path : List.of(
-                "people",
-                "people?linked=false&linked=true",
-                "people/" + ida + "?linked=true",
-                "chats?linked=true",
-                "corrections")) {
+        for (String path : List.of("people/" + ida, "chats", "corrections")) {
             assertEquals(403, mail.send("GET", "/api/" + path, "").statusCode(), path);
         }
         GeofenceAccount places = createKey("places", "documents");
-        assertEquals(0, places.get("/api/people?linked=true").getInteger("total"));
+        assertEquals(1, mail.get("/api/search?person=ida@example.org").getInteger("total"));
+        assertEquals(
+                0,
+                createKey("photos", "chats")
+                        .get("/api/search?person=ida@example.org")
+                        .getInteger("total"));
+        assertEquals(0, places.get("/api/people").getInteger("total"));
         assertEquals(
                 404, places.send("GET", "/api/people/" + ida + "/history", "").statusCode());
         assertFalse(http.text("/api/export?kind=contacts").contains("Bee / Work"));

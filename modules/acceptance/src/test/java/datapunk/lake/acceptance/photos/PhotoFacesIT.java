@@ -184,7 +184,7 @@ final class PhotoFacesIT extends PhotoTestCase {
                 "unmarked.jpg", tagged("2005-07-03T10:00", 1, packet(people("Maja Holm"))),
                 "contacts.vcf", "BEGIN:VCARD\nVERSION:3.0\nFN:Maja Holm\nEND:VCARD\n");
         lake.settle();
-        JsonObject maja = list("/api/people?linked=true&q=Maja", "people").getFirst();
+        JsonObject maja = list("/api/people?q=Maja", "people").getFirst();
         assertTrue(maja.getBoolean("inPhotos"));
         String person = maja.getString("id");
         assertEquals("red", describePortrait(person));

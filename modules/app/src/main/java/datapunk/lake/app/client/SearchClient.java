@@ -17,7 +17,7 @@ public record SearchClient(LakeClient lake) {
 
     /** A page of the people of all sources. */
     public JsonObject listPeople(JsonObject parameters) {
-        return lake.get("/api/people", parameters.copy().put("linked", true));
+        return lake.get("/api/people", parameters);
     }
 
     /** The aliases of the person with this ID or name. */

@@ -56,7 +56,7 @@ final class CallFixtures {
             "/api/chats/messages/.*",
             "/api/search?kind=chat",
             "mcp:get_person",
-            "/api/people?linked=true&sort=frequent",
+            "/api/people?sort=frequent",
             "mcp:get_visits",
             "/api/places");
 

@@ -26,14 +26,13 @@ public record PersonTimings(LakeProcess lake) {
         String id =
                 lake.json("/api/people/person1@example.org/aliases", lake.key()).getString("id");
         String history = "/api/people/" + id + "/history";
-        String records = "/api/search?linked=true&sort=newest&person=" + id;
+        String records = "/api/search?sort=newest&person=" + id;
         Requests page = () -> CompletableFuture.allOf(
                 get(records + "&kind=message,chat,call,event,media&limit=100"),
                 get(history)
                         .thenCompose(_ -> get("/api/people/" + id + "?limit=1"))
                         .thenCompose(_ -> CompletableFuture.allOf(
-                                get(records + "&kind=media&limit=8"),
-                                get("/api/chats?limit=5&linked=true&person=" + id))));
+                                get(records + "&kind=media&limit=8"), get("/api/chats?limit=5&person=" + id))));
         String chat = link(id, CHAT);
         String photos = link(id, "photos:Maja");
         JsonObject result = new JsonObject()
@@ -41,7 +40,7 @@ public record PersonTimings(LakeProcess lake) {
                 .put("person_edited_ms", time(page, true))
                 .put("person_ms", time(page, false))
                 .put("person_words_ms", time(() -> get("/api/search?sort=newest&limit=100&q=%22Friend+0%22"), false))
-                .put("people_ms", time(() -> get("/api/people?linked=true&sort=recent"), false));
+                .put("people_ms", time(() -> get("/api/people?sort=recent"), false));
         undo(photos);
         undo(chat);
         return result;

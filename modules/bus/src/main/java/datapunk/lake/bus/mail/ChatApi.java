@@ -3,10 +3,12 @@ package datapunk.lake.bus.mail;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -31,8 +33,8 @@ public final class ChatApi {
     /** Requests the conversations that match. */
     public record ListConversations(Owner owner, Filter filter, int offset, int limit) implements BusMessage {}
 
-    /** Conditions for a conversation. */
-    public record Filter(String query, Optional<String> service, Optional<PersonChoice> person) {}
+    /** Conditions for a conversation. {@code person} has all aliases of a person. */
+    public record Filter(String query, Optional<String> service, Optional<List<PersonId>> person) {}
 
     /** Requests a conversation. The zone decides where its months begin. */
     public record ReadConversation(Owner owner, UUID id, ZoneId zone) implements BusMessage {}

@@ -5,10 +5,12 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.Owner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -31,10 +33,7 @@ public final class MailApi {
     /** Returns an attachment or the original. Faults {@code mail-unknown}, {@code part-unknown} and those of media. */
     public static final Call<OpenFile, MailFile> FILE = new Call<>("mail.file.open", Duration.ofMinutes(10));
 
-    /** Returns a page of contacts, by name. */
-    public static final Call<ListPeople, Json> PEOPLE = new Call<>("mail.people.list", DEADLINE);
-
-    /** Returns a person with a page of shared appointments. Fault {@code contact-unknown}. */
+    /** Returns a contact's cards with a page of shared appointments. Fault {@code contact-unknown}. */
     public static final Call<ReadPerson, Json> PERSON = new Call<>("mail.person.read", DEADLINE);
 
     private MailApi() {}
@@ -45,8 +44,13 @@ public final class MailApi {
     /** Requests the threads that have an email which matches. {@code after} is the last row of the previous page. */
     public record ListThreads(Owner owner, Filter filter, Optional<ItemId> after, int limit) implements BusMessage {}
 
-    /** Conditions that one email must meet. Without {@code junk}, it is not spam or trash unless that is the label. */
-    public record Filter(Optional<String> label, Optional<PersonChoice> person, Period period, boolean junk) {}
+    /**
+     * Conditions that one email must meet.
+     *
+     * @param person all aliases of a person
+     * @param junk without it, the email is not spam or trash unless that is the label
+     */
+    public record Filter(Optional<String> label, Optional<List<PersonId>> person, Period period, boolean junk) {}
 
     /** Requests the labels. */
     public record ListLabels(Owner owner) implements BusMessage {}
@@ -74,9 +78,6 @@ public final class MailApi {
         InputStream open() throws IOException;
     }
 
-    /** Requests the contacts that contain all words of a query. */
-    public record ListPeople(Owner owner, String query, int offset, int limit) implements BusMessage {}
-
-    /** Requests a person. The offset and the limit apply to the appointments. */
+    /** Requests a contact. The offset and the limit apply to the appointments. */
     public record ReadPerson(Owner owner, String person, int offset, int limit) implements BusMessage {}
 }

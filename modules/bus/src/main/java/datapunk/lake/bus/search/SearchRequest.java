@@ -59,12 +59,10 @@ public record SearchRequest(
      * Filters, which all must match. Empty values do not filter.
      *
      * @param kinds codes of result kinds or of {@link KindGroup}s, of which one must match
-     * @param person part of a name or address, or the ID of a contact
+     * @param person a {@link PersonId}, or part of a name or address. A contact's full name means no namesake.
      * @param place a country (name or ISO code), region, town or named place where the user was at the time
-     * @param linked whether {@code person} may be any {@link PersonId}, and a contact's full name, here or in the text,
-     *     means that person and no namesake
      */
-    public record Filters(Period period, List<String> kinds, String person, String place, boolean linked) {
+    public record Filters(Period period, List<String> kinds, String person, String place) {
         /** No filter. */
         public static final Filters NONE = new Filters(Period.ALWAYS, List.of(), "", "");
 
@@ -72,13 +70,9 @@ public record SearchRequest(
             kinds = List.copyOf(kinds);
         }
 
-        public Filters(Period period, List<String> kinds, String person, String place) {
-            this(period, kinds, person, place, false);
-        }
-
         /** Whether nothing is filtered. */
         public boolean isEmpty() {
-            return new Filters(period, kinds, person, place).equals(NONE);
+            return equals(NONE);
         }
     }
 

@@ -2,9 +2,7 @@ package datapunk.lake.mail.chat;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.ChatApi;
-import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.mail.query.AddressBook;
 import datapunk.lake.mail.query.People;
 import datapunk.lake.mail.query.StoredEmail;
@@ -84,7 +82,7 @@ public final class Chats {
                 counts.fieldNames().stream().collect(Collectors.toMap(name -> name, counts::getLong));
         ChatApi.Filter filter = request.filter();
         if (!filter.query().isEmpty() || filter.person().isPresent()) {
-            return search(request, contacts, readOfPerson(request, contacts), services);
+            return search(request, contacts, readOfPerson(request), services);
         }
         long total = filter.service()
                 .map(service -> services.getOrDefault(service, 0L))
@@ -115,30 +113,23 @@ public final class Chats {
         return search(
                 request,
                 contacts,
-                selectOfPerson(request, contacts, all),
+                findPerson(request)
+                        .map(person -> all.stream().filter(person::contains).toList())
+                        .orElse(all),
                 all.stream().collect(Collectors.groupingBy(Heading::service, Collectors.counting())));
     }
 
     /** Reads the stored conversations of the person, or all if the request names none. */
-    private List<Heading> readOfPerson(ChatApi.ListConversations request, AddressBook contacts) {
-        if (request.filter().person().orElse(null) instanceof PersonChoice.ByAliases(List<PersonId> aliases)) {
-            var person = new PersonConversations(queries, request.owner(), aliases);
-            return person.readCandidates().stream().filter(person::contains).toList();
-        }
-        return selectOfPerson(request, contacts, readHeadings(request, 0, Integer.MAX_VALUE));
+    private List<Heading> readOfPerson(ChatApi.ListConversations request) {
+        return findPerson(request)
+                .map(person -> person.readCandidates().stream()
+                        .filter(person::contains)
+                        .toList())
+                .orElseGet(() -> readHeadings(request, 0, Integer.MAX_VALUE));
     }
 
-    private List<Heading> selectOfPerson(ChatApi.ListConversations request, AddressBook contacts, List<Heading> all) {
-        Predicate<Heading> isOfPerson = request.filter()
-                .person()
-                .<Predicate<Heading>>map(person -> switch (person) {
-                    case PersonChoice.ByCard(String id) ->
-                        PersonConversations.matchAddresses(queries, request.owner(), contacts.addressesOf(id));
-                    case PersonChoice.ByAliases(List<PersonId> aliases) ->
-                        new PersonConversations(queries, request.owner(), aliases)::contains;
-                })
-                .orElse(_ -> true);
-        return all.stream().filter(isOfPerson).toList();
+    private Optional<PersonConversations> findPerson(ChatApi.ListConversations request) {
+        return request.filter().person().map(aliases -> new PersonConversations(queries, request.owner(), aliases));
     }
 
     private static Listing search(

@@ -3,12 +3,10 @@ package datapunk.lake.mail.chat;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
-import io.vertx.sqlclient.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,10 +29,14 @@ final class PersonConversations {
         this.queries = queries;
         this.owner = owner;
         aliases = person.stream().map(PersonId::text).collect(Collectors.toSet());
-        written = selectWritten(
-                queries.list("similar_senders", row -> row, owner.shard(), aliases.toArray(String[]::new))
-                        .await(),
-                this::isAlias);
+        written =
+                queries
+                        .list("similar_senders", row -> row, owner.shard(), aliases.toArray(String[]::new))
+                        .await()
+                        .stream()
+                        .filter(row -> isAlias(row.getString(0)))
+                        .map(row -> row.getUUID(1))
+                        .collect(Collectors.toSet());
         String[] names = person.stream()
                 .filter(alias -> alias.type() == PersonId.Type.NAME)
                 .map(alias -> alias.text().split(":", 2)[1])
@@ -43,20 +45,6 @@ final class PersonConversations {
         namedSenders = queries.list("named_senders", row -> row, owner.shard(), names).await().stream()
                 .collect(Collectors.groupingBy(
                         row -> row.getUUID(1), Collectors.mapping(row -> row.getString(0), Collectors.toList())));
-    }
-
-    /** Accepts the conversations of a contact. Its numbers match in too many ways to have keys, so all senders are read. */
-    static Predicate<Heading> matchAddresses(Queries queries, Owner owner, Predicate<String> addresses) {
-        Set<UUID> written =
-                selectWritten(queries.list("senders", row -> row, owner.shard()).await(), addresses);
-        return one -> written.contains(one.id()) || one.addresses().stream().anyMatch(addresses);
-    }
-
-    private static Set<UUID> selectWritten(List<Row> senders, Predicate<String> addresses) {
-        return senders.stream()
-                .filter(row -> addresses.test(row.getString(0)))
-                .map(row -> row.getUUID(1))
-                .collect(Collectors.toSet());
     }
 
     /** Reads the stored conversations that may be the person's, latest first. */

@@ -1,14 +1,11 @@
 package datapunk.lake.mail.query;
 
-import datapunk.lake.bus.store.ItemId;
 import io.vertx.core.json.JsonObject;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Links phone numbers and email addresses to contacts, never by name. For one request; not thread-safe. */
 public final class AddressBook {
@@ -29,23 +26,6 @@ public final class AddressBook {
                         "name",
                         contacts.getFirst().name()))
                 : Optional.empty();
-    }
-
-    /** Accepts the addresses of a person, who is given by one of them or by a contact's ID. Fault {@code contact-unknown}. */
-    public Predicate<String> addressesOf(String person) {
-        Optional<PhoneNumber> number = PhoneNumber.parse(person);
-        Optional<ItemId> id = number.isPresent() ? Optional.empty() : ItemId.parse(person);
-        List<Contact> contacts = id.isPresent()
-                ? List.of(directory.findByCard(id.get().item()).orElseThrow(People.UNKNOWN::exception))
-                : find(person);
-        if (!contacts.isEmpty()) {
-            return address -> !Collections.disjoint(find(address), contacts);
-        }
-        return address -> number.isEmpty()
-                ? address.equalsIgnoreCase(person)
-                : PhoneNumber.parse(address)
-                        .filter(other -> other.compare(number.get()) != PhoneNumber.Match.NONE)
-                        .isPresent();
     }
 
     private List<Contact> find(String address) {

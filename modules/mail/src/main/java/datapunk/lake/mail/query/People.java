@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 
 /** Reads contacts and the appointments shared with them. Calls block, and return texts that are not yet masked. */
 public final class People {
-    static final Fault UNKNOWN = Fault.missing("contact-unknown", "Contact not found. It may have been removed.");
+    private static final Fault UNKNOWN =
+            Fault.missing("contact-unknown", "Contact not found. It may have been removed.");
 
     private final Queries queries;
     private final Directories directories;
@@ -63,20 +64,11 @@ public final class People {
         return text -> Directory.containsAll(Contact.fold(text), words);
     }
 
-    /** A page of contacts, by name. */
-    public JsonObject list(MailApi.ListPeople request) {
-        List<Contact> found = directories.read(request.owner()).search(request.query());
-        List<JsonObject> page = found.subList(Math.min(request.offset(), found.size()), found.size()).stream()
-                .limit(request.limit())
-                .map(People::summary)
-                .toList();
-        return new JsonObject().put("people", new JsonArray(page)).put("total", found.size());
-    }
-
     /** A contact, or an address that no contact has, with a page of appointments. */
     public JsonObject read(MailApi.ReadPerson request) {
         Optional<Contact> contact = find(request.owner(), request.person());
-        List<String> addresses = addresses(contact, request.person());
+        List<String> addresses = contact.map(Contact::addresses)
+                .orElseGet(() -> List.of(request.person().toLowerCase(Locale.ROOT)));
         List<Row> appointments = queries.list(
                         "appointments",
                         row -> row,
@@ -100,15 +92,6 @@ public final class People {
                                 && appointments.getFirst().getLong(7) > (long) request.offset() + request.limit());
     }
 
-    /** The addresses of a contact, or the given address alone. */
-    List<String> addresses(Owner owner, String person) {
-        return addresses(ItemId.parse(person).flatMap(_ -> find(owner, person)), person);
-    }
-
-    private static List<String> addresses(Optional<Contact> contact, String person) {
-        return contact.map(Contact::addresses).orElseGet(() -> List.of(person.toLowerCase(Locale.ROOT)));
-    }
-
     /** The contact with this ID or address. Only an unknown ID is a fault. */
     private Optional<Contact> find(Owner owner, String person) {
         Optional<UUID> id = ItemId.parse(person).map(ItemId::item);
@@ -120,13 +103,6 @@ public final class People {
             throw UNKNOWN.exception();
         }
         return found;
-    }
-
-    private static JsonObject summary(Contact contact) {
-        return new JsonObject()
-                .put("id", contact.id())
-                .put("name", contact.name())
-                .put("addresses", new JsonArray(contact.addresses()));
     }
 
     /** One card for all versions of an item. Versions that no revision puts in order are all current. */

@@ -2,7 +2,6 @@ package datapunk.lake.mail.query;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.MailApi;
-import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.PersonId;
@@ -33,14 +32,12 @@ public final class Threads {
     private static final long TIME_LIMIT = 200_000_000_000_000L;
 
     private final Queries queries;
-    private final People people;
 
     private record Member(StoredEmail email, long total, long position) {}
 
     /** Reads from this pool. */
-    public Threads(Pool pool, People people) {
+    public Threads(Pool pool) {
         this.queries = Queries.withinBudget(pool, Threads.class);
-        this.people = people;
     }
 
     /** A page of threads. */
@@ -48,7 +45,9 @@ public final class Threads {
         MailApi.Filter filter = request.filter();
         Long[] label = tags(filter.label().stream().toList());
         Long[] any = filter.person()
-                .map(person -> listAddresses(request.owner(), person).stream()
+                .map(person -> person.stream()
+                        .filter(alias -> alias.type() == PersonId.Type.EMAIL)
+                        .map(PersonId::text)
                         .map(MailKeys::address)
                         .toArray(Long[]::new))
                 .orElse(label.length > 0 ? label : new Long[] {MailKeys.ALL});
@@ -80,17 +79,6 @@ public final class Threads {
         return new JsonObject()
                 .put("threads", new JsonArray(page))
                 .put("next", rows.size() > page.size() ? page.getLast().getString("id") : null);
-    }
-
-    private List<String> listAddresses(Owner owner, PersonChoice choice) {
-        return switch (choice) {
-            case PersonChoice.ByCard(String person) -> people.addresses(owner, person);
-            case PersonChoice.ByAliases(List<PersonId> aliases) ->
-                aliases.stream()
-                        .filter(alias -> alias.type() == PersonId.Type.EMAIL)
-                        .map(PersonId::text)
-                        .toList();
-        };
     }
 
     private static Long[] tags(List<String> labels) {

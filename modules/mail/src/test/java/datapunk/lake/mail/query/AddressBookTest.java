@@ -1,8 +1,6 @@
 package datapunk.lake.mail.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.i18n.phonenumbers.PhoneNumberUtil;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat;
@@ -117,15 +115,11 @@ class AddressBookTest {
         var book = book(card("Ada", "+49 171 2345678"), card("Ben", "+43 171 2345678"));
         assertEquals("nobody", name(book, "01712345678"));
         assertEquals("Ben", name(book, "+431712345678"));
-        assertFalse(book.addressesOf("+491712345678").test("01712345678"));
     }
 
     @Test
-    void aSharedNumberIsListedForBothContactsButNamesNeither() {
+    void aSharedNumberNamesNeitherContact() {
         var book = book(card("Ada", "030 2345678", "ada@example.org"), card("Ben", "030 234 56 78", "ben@example.org"));
         assertEquals("nobody", name(book, "+49302345678"));
-        assertTrue(book.addressesOf("ada@example.org").test("+49302345678"));
-        assertTrue(book.addressesOf("BEN@example.org").test("+49302345678"));
-        assertFalse(book.addressesOf("ada@example.org").test("ben@example.org"));
     }
 }

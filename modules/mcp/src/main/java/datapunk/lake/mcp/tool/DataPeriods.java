@@ -62,7 +62,7 @@ final class DataPeriods {
                 Optional.empty(),
                 Optional.of(SearchRequest.Mode.WORDS),
                 false,
-                new SearchRequest.Filters(Period.ALWAYS, List.of(kind.code()), "", "", false),
+                new SearchRequest.Filters(Period.ALWAYS, List.of(kind.code()), "", ""),
                 new SearchRequest.Page(sort, 1, Optional.empty()),
                 Arguments.UTC);
         List<SearchHit> hits = view.bus()

@@ -99,8 +99,7 @@ public final class PeopleTools {
         Results.putList(result, "trips", history.trips(), trip -> pick(trip, zone, "from", "to", "title", "photos"));
         Results.putList(result, "places", history.places(), place -> pick(place, zone, "town", "country", "photos"));
         return result.put(
-                "search_arguments",
-                JsonObject.of("person", person.id(), "linked", true, "sort", "newest", "zone", zone.getId()));
+                "search_arguments", JsonObject.of("person", person.id(), "sort", "newest", "zone", zone.getId()));
     }
 
     private static JsonObject createResult(boolean isIndexing) {

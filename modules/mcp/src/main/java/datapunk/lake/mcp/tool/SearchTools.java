@@ -52,11 +52,9 @@ public final class SearchTools {
                             "kinds",
                             kinds(),
                             "Only these kinds of data (such as mail or web) or of records (such as web_visit). listening is the part of watch that is music, podcasts or audiobooks.")
-                    .text("person", "Part of the name or address of a sender, recipient or participant.")
-                    .flag(
-                            "linked",
-                            "Whether person is an id from list_people or a contact's full name, and means that person"
-                                    + " in all sources, without namesakes. Default: false.")
+                    .text(
+                            "person",
+                            "An id from list_people, or part of the name or address of a sender, recipient or participant.")
                     .text(
                             "place",
                             "A country, region, town or named place where the user was at the time. Works for any"
@@ -119,8 +117,7 @@ public final class SearchTools {
                         arguments.period(zone),
                         arguments.texts("kinds"),
                         arguments.text("person").orElse(""),
-                        arguments.text("place").orElse(""),
-                        arguments.flag("linked", false)),
+                        arguments.text("place").orElse("")),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
                 zone);
         Future<QuestionReply> asked =

@@ -1,12 +1,12 @@
 package datapunk.lake.search.people;
 
-import datapunk.lake.bus.search.LinkedPerson.Reason;
 import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.Participant;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -19,28 +19,31 @@ import org.jspecify.annotations.Nullable;
 public final class PersonFilter {
     private final VisibleRecords records;
     private final RosterCache rosters;
-    private final boolean isLinked;
     private @Nullable PeopleRoster roster;
 
-    /** With {@code isLinked}, names and IDs mean people as their pages show them. */
-    public PersonFilter(VisibleRecords records, RosterCache rosters, boolean isLinked) {
+    /** Names and IDs mean people as their pages show them. */
+    public PersonFilter(VisibleRecords records, RosterCache rosters) {
         this.records = records;
         this.rosters = rosters;
-        this.isLinked = isLinked;
     }
 
     /** The records of the person with an ID, or else those that {@link #matchName} finds. */
     public Query matchIdOrName(String text, boolean onlyPhotos) throws IOException {
-        boolean isId = PersonId.parse(text)
-                .filter(id -> isLinked || id.type() == PersonId.Type.CONTACT)
-                .isPresent();
-        if (!isId) {
+        if (!isId(text)) {
             return matchName(text);
         }
         // Reading a long chat only to filter it out would take longer than finding the photos.
-        return Documents.ofAliases(listAliases(readRoster().require(records, text)).stream()
+        return Documents.ofAliases(readRoster().require(records, text).listAliases().stream()
                 .filter(alias -> !onlyPhotos || alias.text().startsWith(Participant.PHOTOS + ":"))
                 .toList());
+    }
+
+    /** An address or number that nobody has is no ID, because it may be a part of one. */
+    private boolean isId(String text) throws IOException {
+        Optional<PersonId> address = PersonId.parseAddress(text.strip());
+        return address.isPresent()
+                ? !readRoster().find(records, address.get()).isEmpty()
+                : PersonId.parse(text).isPresent();
     }
 
     /** The records in which a name or address has these words, and the records of the contacts whose name has them. */
@@ -58,7 +61,7 @@ public final class PersonFilter {
         Stream<Person> people =
                 only.isEmpty() ? all.people().stream().filter(person -> isExpanded(person, name)) : only.stream();
         List<PersonId> aliases =
-                people.flatMap(person -> listAliases(person).stream()).toList();
+                people.flatMap(person -> person.listAliases().stream()).toList();
         var byWords = new BooleanQuery.Builder().add(words, Occur.FILTER);
         for (Person person : only) {
             byWords.add(matchNamesakes(person, name), Occur.MUST_NOT);
@@ -76,21 +79,14 @@ public final class PersonFilter {
     private Query matchNamesakes(Person person, String name) throws IOException {
         boolean isUser =
                 readRoster().require(records, PersonId.ME.text()).names().contains(name);
-        return isLinked && !isUser && !person.listAddresses().isEmpty()
+        return !isUser && !person.listAddresses().isEmpty()
                 ? Documents.WITH_PARTICIPANTS
                 : Documents.ofAliases(readRoster().contacts().listRejected(person.id()));
     }
 
     private boolean isExpanded(Person person, String name) {
-        return (person.hasCard() || (isLinked && person.isListed()))
+        return (person.hasCard() || person.isListed())
                 && person.names().stream().anyMatch(one -> PersonNames.contains(one, name));
-    }
-
-    private List<PersonId> listAliases(Person person) {
-        return person.aliases().stream()
-                .filter(link -> isLinked || link.reason() != Reason.NAME)
-                .map(link -> link.usage().id())
-                .toList();
     }
 
     private PeopleRoster readRoster() throws IOException {

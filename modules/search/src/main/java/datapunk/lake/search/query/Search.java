@@ -68,8 +68,7 @@ public final class Search {
         this.request = request;
         visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
         places = new Places(visible);
-        persons = new PersonFilter(
-                new CallerRecords(visible), rosters, request.filters().linked());
+        persons = new PersonFilter(new CallerRecords(visible), rosters);
         original = request.like().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ResultId.parse(request.like().get()).find(visible));

@@ -5,8 +5,8 @@ import static datapunk.lake.web.mail.MailRoutes.send;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.mail.ChatApi;
-import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.PersonId;
 import datapunk.lake.web.request.Params;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -28,7 +28,7 @@ public final class ChatRoutes {
     /** Adds the routes, which need sign-in. */
     public static void add(Router router, Bus bus) {
         router.get("/api/chats")
-                .handler(ctx -> MailRoutes.choosePerson(ctx, bus, ChatRoutes::person)
+                .handler(ctx -> MailRoutes.resolvePerson(ctx, bus)
                         .map(person -> conversations(ctx, person))
                         .onComplete(request -> send(ctx, bus, ChatApi.CONVERSATIONS, request), ctx::fail));
         router.get("/api/chats/messages/:id").handler(ctx -> {
@@ -50,7 +50,7 @@ public final class ChatRoutes {
         });
     }
 
-    private static ChatApi.ListConversations conversations(RoutingContext ctx, Optional<PersonChoice> person) {
+    private static ChatApi.ListConversations conversations(RoutingContext ctx, Optional<List<PersonId>> person) {
         var params = new Params(ctx.queryParams());
         var filter = new ChatApi.Filter(params.text("q").orElse(""), params.text("service"), person);
         return new ChatApi.ListConversations(owner(ctx), filter, MailRoutes.offset(params), MailRoutes.limit(params));
@@ -96,15 +96,6 @@ public final class ChatRoutes {
 
     private static ItemId message(String name, String text) {
         return ItemId.parse(text).orElseThrow(() -> invalid(name, "the ID of a message", text));
-    }
-
-    private static String person(String text) {
-        if (ItemId.parse(text).isEmpty()
-                && !MailRoutes.isEmailAddress(text)
-                && !text.matches("\\+?[\\d ()/.-]{3,40}")) {
-            throw invalid("person", "a phone number, an email address or the ID of a contact", text);
-        }
-        return text;
     }
 
     private static RuntimeException invalid(String name, String expected, String text) {

@@ -3,8 +3,8 @@ package datapunk.lake.web.mail;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.mail.MailApi;
-import datapunk.lake.bus.mail.PersonChoice;
 import datapunk.lake.bus.search.PeopleApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.PersonId;
@@ -17,9 +17,10 @@ import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Routes for email and contacts. Responses are never cached, because threads are derived in the background. */
 public final class MailRoutes {
@@ -43,33 +44,39 @@ public final class MailRoutes {
         router.get("/api/mail/messages/:id/original").handler(ctx -> routes.download(ctx, OptionalInt.empty()));
         router.get("/api/mail/messages/:id/parts/:part")
                 .handler(ctx -> routes.download(ctx, OptionalInt.of(part(ctx))));
-        router.get("/api/people").handler(routes::people);
-        router.get("/api/people/:id").handler(routes::person);
+        router.get("/api/people/:id").handler(routes::contact);
     }
 
     private void threads(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
         Optional<ItemId> after = params.text("after").map(text -> id("after", text));
-        Future<MailApi.ListThreads> request = choosePerson(ctx, bus, text -> person("person", text))
+        Future<MailApi.ListThreads> request = resolvePerson(ctx, bus)
                 .map(person -> new MailApi.Filter(
                         params.text("label"), person, PeriodParser.of(params), params.flag("junk", true)))
                 .map(filter -> new MailApi.ListThreads(owner(ctx), filter, after, limit(params)));
         request.onComplete(ready -> send(ctx, bus, MailApi.THREADS, ready), ctx::fail);
     }
 
-    /** Reads {@code person}. With {@code linked}, the search module resolves it; otherwise {@code check} validates it. */
-    static Future<Optional<PersonChoice>> choosePerson(RoutingContext ctx, Bus bus, UnaryOperator<String> check) {
-        var params = new Params(ctx.queryParams());
-        Optional<String> person = params.text("person");
-        if (!params.flag("linked", false) || person.isEmpty()) {
-            return Future.succeededFuture(person.map(check).map(PersonChoice.ByCard::new));
+    /** The aliases of the parameter {@code person}, as the search module resolves them. */
+    static Future<Optional<List<PersonId>>> resolvePerson(RoutingContext ctx, Bus bus) {
+        Optional<String> person = new Params(ctx.queryParams()).text("person");
+        if (person.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
         }
+        // An address counts even if the search index does not know it, as that of a sender of spam.
+        Optional<PersonId> address = PersonId.parseAddress(person.get());
         var request = new PeopleApi.ReadPerson(owner(ctx), Caller.of(ctx).allowed(), person.get(), ZoneId.of("UTC"));
         return bus.ask(PeopleApi.RESOLVE, request)
-                .map(found -> found.aliases().stream()
-                        .map(alias -> new PersonId(alias.type(), alias.id()))
-                        .toList())
-                .map(aliases -> Optional.of(new PersonChoice.ByAliases(aliases)));
+                .map(found -> found.aliases().stream().map(alias -> new PersonId(alias.type(), alias.id())))
+                .recover(error -> address.isPresent() && isUnknownPerson(error)
+                        ? Future.succeededFuture(Stream.empty())
+                        : Future.failedFuture(error))
+                .map(aliases -> Optional.of(
+                        Stream.concat(aliases, address.stream()).distinct().toList()));
+    }
+
+    private static boolean isUnknownPerson(Throwable error) {
+        return error instanceof FaultException known && known.fault().code().equals("person-unknown");
     }
 
     private void message(RoutingContext ctx) {
@@ -83,15 +90,9 @@ public final class MailRoutes {
                 .onFailure(ctx::fail);
     }
 
-    private void people(RoutingContext ctx) {
+    private void contact(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
-        var request = new MailApi.ListPeople(owner(ctx), params.text("q").orElse(""), offset(params), limit(params));
-        send(ctx, bus, MailApi.PEOPLE, request);
-    }
-
-    private void person(RoutingContext ctx) {
-        var params = new Params(ctx.queryParams());
-        String person = person("id", Params.path(ctx, "id"));
+        String person = readContactId(Params.path(ctx, "id"));
         send(ctx, bus, MailApi.PERSON, new MailApi.ReadPerson(owner(ctx), person, offset(params), limit(params)));
     }
 
@@ -109,15 +110,15 @@ public final class MailRoutes {
                         Params.malformed(name, "must be the ID of an email, not \"" + Params.brief(text) + "\"."));
     }
 
-    private static String person(String name, String text) {
+    private static String readContactId(String text) {
         if (ItemId.parse(text).isEmpty() && !isEmailAddress(text)) {
             throw Params.malformed(
-                    name, "must be an email address or the ID of a contact, not \"" + Params.brief(text) + "\".");
+                    "id", "must be an email address or the ID of a contact, not \"" + Params.brief(text) + "\".");
         }
         return text;
     }
 
-    static boolean isEmailAddress(String text) {
+    private static boolean isEmailAddress(String text) {
         return text.matches("[^\\s\\p{Cntrl}<>]{1,320}@[^\\s\\p{Cntrl}<>@]{1,320}");
     }
 

@@ -12,7 +12,6 @@ import datapunk.lake.web.response.Responses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.ZoneId;
-import java.util.Optional;
 
 /** The routes that join a person's records across sources. Like searches, they are never cached. */
 public final class PeopleRoutes {
@@ -29,20 +28,14 @@ public final class PeopleRoutes {
         this.bus = bus;
     }
 
-    /** Lets API keys pass the sign-in, but not to the plain list of contacts, which ignores their limits. */
+    /** Lets API keys pass the sign-in. Each route uses only the kinds of data that its caller may read. */
     public static void admitKeys(Router router) {
         router.get(ALIASES).handler(SignInHandler::admitKeys);
         router.get(HISTORY).handler(SignInHandler::admitKeys);
-        router.get(LIST).handler(ctx -> {
-            if (new Params(ctx.queryParams()).text("linked").equals(Optional.of("true"))) {
-                SignInHandler.admitKeys(ctx);
-            } else {
-                ctx.next();
-            }
-        });
+        router.get(LIST).handler(SignInHandler::admitKeys);
     }
 
-    /** Adds the routes. They must precede the plain list of contacts, which has the same path. */
+    /** Adds the routes. */
     public void add(Router router) {
         router.get(LIST).handler(this::list);
         router.get(ALIASES).handler(ctx -> send(ctx, PeopleApi.RESOLVE, readPerson(ctx)));
@@ -51,13 +44,6 @@ public final class PeopleRoutes {
 
     private void list(RoutingContext ctx) {
         var params = new Params(ctx.queryParams());
-        if (!params.flag("linked", false)) {
-            if (params.text("sort").isPresent()) {
-                throw Params.malformed("sort", "needs linked=true.");
-            }
-            ctx.next();
-            return;
-        }
         Caller caller = Caller.of(ctx);
         var request = new PeopleApi.ListPeople(
                 caller.owner(),

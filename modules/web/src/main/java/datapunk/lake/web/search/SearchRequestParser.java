@@ -18,7 +18,7 @@ final class SearchRequestParser {
     /** All parameters of the route. */
     static final List<String> NAMES = List.of(
             "q", "mode", "parse", "limit", "after", "sort", "from", "to", "zone", "kind", "person", "place", "like",
-            "days", "linked", "answer", "quotes", "wait");
+            "days", "answer", "quotes", "wait");
 
     private static final int DEFAULT_LIMIT = 20;
 
@@ -35,8 +35,7 @@ final class SearchRequestParser {
                 PeriodParser.of(params),
                 kinds(values),
                 params.text("person").orElse(""),
-                params.text("place").orElse(""),
-                params.flag("linked", false));
+                params.text("place").orElse(""));
         var page = new SearchRequest.Page(
                 sort(params.text("sort").orElse("relevance")),
                 params.integer("limit", DEFAULT_LIMIT, 1, maxLimit),

@@ -33,11 +33,10 @@ public final class SearchRoutes {
     /** The route that finds only the passages that answer a question. */
     public static final String QUOTES = "/api/search/quotes";
 
-    private static final List<String> QUOTE_PARAMETERS =
-            List.of("q", "from", "to", "zone", "kind", "person", "place", "linked");
+    private static final List<String> QUOTE_PARAMETERS = List.of("q", "from", "to", "zone", "kind", "person", "place");
 
     private static final List<String> IMMICH_PARAMETERS =
-            List.of("q", "parse", "limit", "from", "to", "zone", "kind", "person", "place", "linked", "language");
+            List.of("q", "parse", "limit", "from", "to", "zone", "kind", "person", "place", "language");
 
     /** The real reason can name the server, which a key may not learn. */
     private static final Fault IMMICH_FAILED = Fault.outside(

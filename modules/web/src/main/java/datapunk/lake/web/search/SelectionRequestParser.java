@@ -23,7 +23,7 @@ final class SelectionRequestParser {
     private static final List<String> FIELDS =
             List.of("search", "person", "ids", "except", "exceptKinds", "partial", "shared", "zone");
     private static final List<String> SEARCH_FIELDS =
-            List.of("q", "mode", "parse", "from", "to", "kind", "person", "place", "like", "linked", "zone");
+            List.of("q", "mode", "parse", "from", "to", "kind", "person", "place", "like", "zone");
 
     private SelectionRequestParser() {}
 

@@ -102,7 +102,7 @@ public final class PeopleCommand implements Runnable {
         try (var lake = options.requireRunning()) {
             var client = new SearchClient(lake);
             JsonObject person = client.readHistory(name, zone);
-            JsonObject search = JsonObject.of("person", person.getString("id"), "linked", true, "sort", "newest")
+            JsonObject search = JsonObject.of("person", person.getString("id"), "sort", "newest")
                     .put("limit", LATEST_RECORDS)
                     .put("zone", zone.getId());
             person.put("latest", client.search(search).getJsonArray("results"));

@@ -94,7 +94,7 @@ record PeopleText(ZoneId zone) {
         addSection(
                 lines,
                 List.of("List all records with: "
-                        + CommandName.with("search --linked --sort newest --person " + CommandName.quoted(id))));
+                        + CommandName.with("search --sort newest --person " + CommandName.quoted(id))));
         addIndexingNotice(lines, person);
         return lines;
     }

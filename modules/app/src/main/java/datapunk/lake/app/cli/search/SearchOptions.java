@@ -26,13 +26,8 @@ final class SearchOptions {
             description = "Only these kinds, such as mail, photos, web, note, place or trip.")
     private List<String> kinds = new ArrayList<>();
 
-    @Option(names = "--person", paramLabel = "NAME", description = "Part of a person's name or address.")
+    @Option(names = "--person", paramLabel = "NAME", description = "A person's ID, or part of a name or address.")
     private @Nullable String person;
-
-    @Option(
-            names = "--linked",
-            description = "Match a person's ID or a contact's full name in all sources, without namesakes.")
-    private boolean linked;
 
     @Option(names = "--place", paramLabel = "PLACE", description = "A country, town or place where you were then.")
     private @Nullable String place;
@@ -66,7 +61,6 @@ final class SearchOptions {
                 .put("q", String.join(" ", words))
                 .put("kind", String.join(",", kinds))
                 .put("person", person)
-                .put("linked", linked ? true : null)
                 .put("place", place)
                 .put("like", like)
                 .put("mode", oneOf("--mode", mode, "words", "meaning", "hybrid"))
