@@ -208,7 +208,7 @@ class ChatsIT {
                         <smses count="1"><sms address="+491712345678" date="1370000000000" type="1" body="Call me" /></smses>"""),
                 write("calls.xml", """
                         <calls count="1"><call number="01712345678" duration="61" date="1370000060000" type="2" /></calls>"""));
-        load("Dora Lind", List.of("20/05/2013, 12:00 - Dora Lind: A namesake"));
+        load("Dora Lind", List.of("20/05/2013, 12:00 - Dora Lind: No number"));
         load(
                 "Choir",
                 List.of(
