@@ -119,6 +119,8 @@ export const rereadable = () => getJson<Rereadable>('/api/imports/rereadable')
 export const readAgain = async (id: ImportId, acceptFewer: boolean, kinds: string[], options: Record<string, string> = {}): Promise<ImportId> =>
   ((await (await postJson(`/api/imports/${id}/reread${query({ ...options, acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as Schemas['Started']).id
 export const kinds = async (): Promise<Kind[]> => (await getJson<ResponseOf<'/api/kinds'>>('/api/kinds')).kinds
+/** How many records the lake has, each under the noun of its kind of data. */
+export const countStored = async (signal: AbortSignal): Promise<Schemas['Counts']> => (await getJson<ResponseOf<'/api/kinds'>>('/api/kinds?stored=true', signal)).counts ?? {}
 
 /** What removing a kind would take, from one import or from all. */
 export const countKind = (name: string, id: ImportId | undefined, signal: AbortSignal): Promise<Schemas['KindsCounted']> =>

@@ -4,6 +4,7 @@
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
+  import { describeCounts } from '../logic/kinds'
   import PlaceFileList from '../parts/PlaceFileList.svelte'
   import { w } from '../words'
 
@@ -29,7 +30,6 @@
   let busy = $state(false)
 
   const request: DeletionRequest = $derived({ start: new Date(from).toISOString(), end: new Date(to).toISOString(), zone, originals })
-  const sum = (counts: Record<string, number>): number => Object.values(counts).reduce((a, b) => a + b, 0)
   const contents = (groups: Record<string, number>): string =>
     Object.entries(groups).map(([group, n]) => `${s.notImported[group] ?? w.add.kinds[group]?.name ?? group}: ${count(n)}`).join(' · ')
 
@@ -68,8 +68,8 @@
 <p class="dim">{s.period(clock(from, zone), clock(to, zone), zone)}</p>
 <div aria-live="polite" data-testid="deletion-preview">
   {#if preview}
-    {const points = $derived(preview.removed['fix'] ?? 0)}
-    <p>{s.counts(points, sum(preview.removed) - points)} {sum(preview.redacted) ? s.redacted(sum(preview.redacted)) : ''}</p>
+    {const redacted = $derived(describeCounts(preview.redactedCounts))}
+    <p>{s.counts(describeCounts(preview.removedCounts))} {redacted && s.redacted(redacted)}</p>
     <PlaceFileList paths={preview.placeFiles ?? []} />
     <ul>
       {#each preview.files as file, i (i)}

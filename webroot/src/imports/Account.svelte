@@ -3,8 +3,8 @@
   import * as api from '../api/lake'
   import type { Ledger, LedgerFile } from '../api/types'
   import { bytes, dateTime } from '../words/format'
-  import { observationsOf, problemOf } from '../logic/handover'
-  import { describeKinds, moveToPlaces, separateAlbums } from '../logic/kinds'
+  import { problemOf } from '../logic/handover'
+  import { describeKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { imports } from '../state/imports.svelte'
@@ -28,9 +28,7 @@
   const unread = $derived(ledger.files.filter(isUnreadEntry))
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */
-  const albums = $derived(ledger.files.reduce((sum, file) => sum + (file.elements['albums'] ?? 0), 0))
-  const observations = $derived(moveToPlaces(observationsOf(ledger.files), ledger.files.map((file) => file.placeRecords ?? {})))
-  const parts = $derived(describeKinds(kinds.all, separateAlbums(observations, albums)).filter((k) => k.text || ledger.without.some((name) => name === k.name)))
+  const parts = $derived(describeKinds(kinds.all, ledger.counts).filter((k) => k.text || ledger.without.some((name) => name === k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {

@@ -24,7 +24,7 @@
     if (status || archive?.missing.length) return status ?? w.add.incomplete
     if (together.some((f) => f.ledger.unrecognised)) return w.importFindings.state
     const files = together.flatMap((f) => f.ledger.files)
-    const found = foundText(files) || w.add.nothingInside
+    const found = foundText(together.map((f) => f.ledger)) || w.add.nothingInside
     return files.some(problemOf) || together.some((f) => hasCountMismatch(f.ledger)) ? w.add.withProblems(found) : found
   }
 </script>

@@ -4,10 +4,9 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { archivesOf, partsText } from '../logic/archives'
   import { dayOf } from '../words/format'
-  import { foundText, hasOnlyDocuments, observationsOf } from '../logic/handover'
+  import { foundText } from '../logic/handover'
   import { hasAssumption, noteLanguage, noteText } from '../logic/ledger'
   import type { Period } from '../logic/life'
-  import { yearOf } from '../logic/life'
   import FilePicker from '../parts/FilePicker.svelte'
   import { foundDays } from '../state/found.svelte'
   import { imports } from '../state/imports.svelte'
@@ -34,8 +33,9 @@
     return from === undefined || to === undefined ? undefined : { from, to }
   })
   const isOver = $derived(handover.phase === 'over' || handover.phase === 'none')
-  const told = $derived(isOver ? endOf(handover, uploads.interrupted.length, period && w.add.years(yearOf(period.from), yearOf(period.to))) : stateOf(handover, !!lake.life))
-  const hasFound = $derived(!!foundText(handover.ledgers.flatMap((l) => l.files)))
+  const told = $derived(isOver ? endOf(handover, uploads.interrupted.length) : stateOf(handover, !!lake.life))
+  const hasFound = $derived(!!foundText(handover.ledgers))
+  const hasOnlyDocuments = $derived(hasFound && handover.ledgers.flatMap((l) => Object.keys(l.counts)).every((noun) => noun === 'document'))
   const assumed = $derived(handover.ledgers.flatMap((l) => l.files).filter(hasAssumption))
   const testid = $derived(isOver ? (handover.ledgers.length ? 'ledger' : 'uploads') : handover.phase === 'sending' ? 'uploads' : 'progress')
 </script>
@@ -75,7 +75,7 @@
       </p>
     {/if}
     <p class="actions">
-      {#if hasOnlyDocuments(observationsOf(handover.ledgers.flatMap((l) => l.files)))}<a class="button primary" href="#/documents">{w.documents.see}</a>
+      {#if hasOnlyDocuments}<a class="button primary" href="#/documents">{w.documents.see}</a>
       {:else if hasFound}<a class="button primary" href="#/life">{w.add.seeLife}</a>{/if}
       {#if handover.ledgers.length}
         <button class="button plain" aria-expanded={open} onclick={() => (open = !open)}>{w.add.details}<ChevronDown size={18} aria-hidden="true" /></button>

@@ -32,7 +32,7 @@
     void version
     const stop = new AbortController()
     Promise.all(untrack(() => divisible.map((row) => countKind(row.name, id, stop.signal)))).then(
-      (found) => (records = Object.fromEntries(found.flatMap((one) => Object.entries(one.records)))),
+      (found) => (records = Object.fromEntries(found.flatMap((one) => Object.entries(one.counts)))),
       (e: unknown) => stop.signal.aborted || lake.report(e),
     )
     return () => stop.abort()

@@ -2,12 +2,11 @@
   import { errorText } from '../api/http'
   import { countKind } from '../api/lake'
   import type { ImportId } from '../api/types'
+  import { listCounts } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import PlaceFileList from '../parts/PlaceFileList.svelte'
   import type { Schemas } from '../schema'
-  import { kindName as measurementName } from '../vitals/units'
   import { w } from '../words'
-  import { count } from '../words/format'
 
   interface Props {
     open: boolean
@@ -22,7 +21,7 @@
   let error = $state('')
   let attachments = $state(true)
 
-  const records = $derived(preview && Object.entries(preview.records).sort((a, b) => b[1] - a[1]))
+  const records = $derived(preview && listCounts(preview.counts))
 
   $effect(() => {
     if (!open) return
@@ -38,13 +37,6 @@
     )
     return () => stop.abort()
   })
-
-  function nameRecords(kind: string): string {
-    // Removing photos takes only the albums among the memories, and removing places only the trips.
-    const code = kind === 'memory' && name === 'photos' ? 'album' : kind
-    const asPlaces = name === 'places' ? w.add.placeRecords[kind] : undefined
-    return asPlaces ?? w.add.removedRecords[code] ?? w.search.kinds[code]?.[1] ?? w.add.kinds[code]?.name ?? measurementName(code)
-  }
 </script>
 
 <ConfirmDialog bind:open title={w.add.removeKindTitle(w.add.kinds[name]?.within ?? name)} confirm={w.add.removeKind} disabled={!records} onconfirm={() => onconfirm(name === 'chats' && attachments)}>
@@ -56,7 +48,7 @@
     {:else if records.length}
       <p>{id === undefined ? w.add.removeKindText : w.add.removeKindOfText}</p>
       <ul class="rows">
-        {#each records as [kind, n] (kind)}<li><span>{nameRecords(kind)}</span> <span class="num">{count(n)}</span></li>{/each}
+        {#each records as { noun, text } (noun)}<li class="num">{text}</li>{/each}
       </ul>
       <PlaceFileList paths={preview?.placeFiles ?? []} />
       <p class="dim">{w.add.restoreKindText}</p>
@@ -75,14 +67,7 @@
   }
 
   li {
-    display: flex;
-    justify-content: space-between;
-    gap: var(--s16);
     padding-block: var(--s4);
-  }
-
-  .num {
-    white-space: nowrap;
   }
 
   label {

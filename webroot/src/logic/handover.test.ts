@@ -3,27 +3,27 @@ import type { Ledger, LedgerFile, Progress } from '../api/types'
 import { filesOf, foundText, type ImportState, missingRoom, nameOf, sentState, shareOf, sourceName, sourceRows } from './handover'
 
 const file = (path: string, more: Partial<LedgerFile> = {}): LedgerFile => ({
-  path, format: 'gpx', status: 'done', read: 0, stored: 0, duplicate: 0, superseded: 0, rejected: 0, rejects: [], elements: {}, observations: {}, partial: false, message: null, bytes: 100,
+  path, format: 'gpx', status: 'done', read: 0, stored: 0, duplicate: 0, superseded: 0, rejected: 0, rejects: [], elements: {}, observations: {}, counts: {}, partial: false, message: null, bytes: 100,
   readAgain: null, fewer: [], ...more,
 })
 const ledger = (files: LedgerFile[], more: Partial<Ledger> = {}): Ledger => ({
   id: '1', status: 'running', sample: false, started: '', finished: null, seconds: 1, message: null, replaces: null, without: [], originals: { files: 0, bytes: 0 }, read: 0, stored: 0, duplicate: 0, superseded: 0,
-  rejected: 0, files, ...more,
+  rejected: 0, counts: {}, files, ...more,
 })
 const progress = (more: Partial<Progress>) => ({ status: 'running', bytes: 0, totalBytes: 300, records: 0, ...more }) as Progress
 const handed = ['a.gpx', 'b.zip', 'c.gpx'].map((name) => ({ name, bytes: 100 }))
 
 describe('several files', () => {
   test('each has its own state while they are read one after the other', () => {
-    const now: ImportState = { handed, ledger: ledger([file('a.gpx', { read: 9, observations: { fix: 9 } }), file('b.zip')]), progress: progress({ file: 'b.zip!/x.gpx', bytes: 162 }) }
+    const now: ImportState = { handed, ledger: ledger([file('a.gpx', { read: 9, counts: { point: 9 } }), file('b.zip')]), progress: progress({ file: 'b.zip!/x.gpx', bytes: 162 }) }
     expect(filesOf(now).map((f) => [f.name, f.state, f.text, f.share])).toEqual([['a.gpx', 'in', '9 points', 1], ['b.zip', 'reading', '', 0.62], ['c.gpx', 'waits', 'queued', 0]])
   })
   test('one that somebody else handed in is named as soon as it is read', () =>
     expect(filesOf({ handed: [], progress: progress({ file: 'x.zip!/a.gpx', bytes: 30 }) }).map((f) => [f.name, f.state, f.share])).toEqual([['x.zip', 'reading', 0.1]]))
   test('a bad one says what is wrong, without advice on formats', () => {
-    const files = [file('a.pdf', { status: 'failed', message: 'This is a PDF. Expected a Google Takeout.' }), file('b.gpx', { status: 'failed', bytes: 0 }), file('c.json', { partial: true }), file('d.gpx', { read: 1 })]
+    const files = [file('a.pdf', { status: 'failed', message: 'This is a PDF. Expected a Google Takeout.' }), file('b.gpx', { status: 'failed', bytes: 0 }), file('c.json', { partial: true }), file('d.gpx', { counts: { stay: 1 } })]
     expect(filesOf({ handed: [], ledger: ledger(files, { status: 'done' }) }).map((f) => [f.state, f.text])).toEqual([
-      ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Try downloading it again.'], ['bad', 'The file is damaged or incomplete. The readable part was imported.'], ['in', '1 record'],
+      ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Try downloading it again.'], ['bad', 'The file is damaged or incomplete. The readable part was imported.'], ['in', '1 stay'],
     ])
   })
   test('an encrypted iPhone backup says what to do', () => {
@@ -60,25 +60,12 @@ describe('names', () => {
     expect(nameOf(handed, [])).toBe('3 files')
   })
   test('what was found is counted in the words of its kind', () =>
-    expect(foundText([file('a', { observations: { fix: 1_503_218, stay: 4 } }), file('b', { observations: { note: 38 } })])).toBe('1.5 million points, 38 notes'))
-  test('a photo counts once with its sidecar and its copies', () => {
-    const sidecars = file('a', { format: 'google-photos-sidecar', observations: { media: 3 } })
-    expect(foundText([sidecars, file('b', { format: 'photo', observations: { media: 5 }, superseded: 2 })])).toBe(foundText([sidecars]))
-  })
-  test('documents are counted beside other records', () => {
-    expect(foundText([file('a', { observations: { media: 12 } }), file('b', { observations: { document: 7 } })])).toBe('12 photos, 7 documents')
-    expect(sourceRows([], { document: 7 })).toEqual([{ name: 'Documents', years: '', text: '7 documents' }])
-  })
-  test('repeated fixes count as one point', () => expect(foundText([file('a', { observations: { fix: 2 }, repeatedFixes: 1 })])).toBe('1 point'))
-  test('contacts are listed in a result and among what is here', () => {
-    expect(foundText([file('a.vcf', { read: 7, observations: { contact: 7 } })])).toBe('7 contacts')
-    expect(sourceRows([], { contact: 7 })).toEqual([{ name: 'Contacts', years: '', text: '7 contacts' }])
-  })
+    expect(foundText([file('a', { counts: { point: 1_503_218, note: 8 } }), file('b', { counts: { note: 30 } })])).toBe('1.5 million points, 38 notes'))
   test('sources that people know by one name are one row', () =>
     expect(sourceRows([
       { feed: 'gpx', fixes: 5, first: '2018-01-01', last: '2018-02-01' }, { feed: 'google.records', fixes: 7, first: '2016-01-01', last: '2019-01-01' },
       { feed: 'google.semantic.path', fixes: 2, first: '2015-05-01', last: '2017-01-01' }, { feed: 'apple.health', fixes: 1, first: '2016-01-01', last: '2016-01-01' },
-    ], { note: 3 })).toEqual([{ name: 'Google Timeline', years: '2015 to 2019', text: '9 points' }, { name: 'GPS tracks', years: '2018', text: '5 points' }, { name: 'Apple Health', years: '2016', text: '1 point' }, { name: 'Notes', years: '', text: '3 notes' }]))
+    ], { note: 3, point: 15, stay: 2 })).toEqual([{ name: 'Google Timeline', years: '2015 to 2019', text: '9 points' }, { name: 'GPS tracks', years: '2018', text: '5 points' }, { name: 'Apple Health', years: '2016', text: '1 point' }, { name: 'Notes', years: '', text: '3 notes' }]))
 })
 
 test('a full disk is told apart from a database that is away', () => {

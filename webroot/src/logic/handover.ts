@@ -1,7 +1,7 @@
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
 import { fileName } from '../words/format'
-import { listRecords } from './kinds'
+import { addCounts, type Counts, listCounts } from './kinds'
 import { findInnerProblem, hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
@@ -61,32 +61,17 @@ const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0)
 /** So many kinds are named of what was found; all of them are in the details. */
 const MOST = 6
 
-const SIDECARS = ['google-photos-sidecar', 'xmp-sidecar']
+/** What some imports have added to the pages. Of one that does not say so, it is what its files contain. */
+export const gainOf = (ledgers: Ledger[]): Counts => addCounts(ledgers.map((l) => l.gained?.counts ?? l.counts))
 
-/** The observations of some files by kind. Sidecars and the copies in albums do not count beside their photos. */
-export function observationsOf(files: (Pick<LedgerFile, 'observations'> & { format?: string; superseded?: number })[]): Record<string, number> {
-  const isSidecar = (f: (typeof files)[number]) => SIDECARS.includes(f.format ?? '')
-  const hasPhotos = files.some((f) => !isSidecar(f) && f.observations['media'])
-  const sums: Record<string, number> = {}
-  for (const f of files) {
-    for (const [kind, n] of Object.entries(f.observations)) {
-      const own = kind !== 'media' ? n : hasPhotos && isSidecar(f) ? 0 : Math.max(0, n - (f.superseded ?? 0)) || n
-      sums[kind] = (sums[kind] ?? 0) + own
-    }
-  }
-  return sums
+/** Counts in a few words: "1.5 million points, 38 notes". */
+export function countsText(counts: Counts): string {
+  const found = listCounts(counts).map(({ noun, text }) => (noun === 'point' ? w.add.points(counts[noun] ?? 0) : text))
+  return (found.length > MOST + 1 ? [...found.slice(0, MOST), w.add.moreKinds(found.length - MOST)] : found).join(', ')
 }
 
-export const hasOnlyDocuments = (kinds: Record<string, number>): boolean => Object.keys(kinds).filter((kind) => kinds[kind]).join() === 'document'
-
-/** What was found, in words: "1.5 million points, 38 notes". */
-export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { format?: string; rejected?: number; repeatedFixes?: number })[]): string {
-  const kinds = observationsOf(files)
-  const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
-  const found = [...(points ? [w.add.points(points)] : []), ...listRecords(kinds).map(({ text }) => text)]
-  const named = found.length > MOST + 1 ? [...found.slice(0, MOST), w.add.moreKinds(found.length - MOST)] : found
-  return found.length || !read ? named.join(', ') : w.add.entries(read)
-}
+/** What some files or imports contain, in words. */
+export const foundText = (all: { counts: Counts }[]): string => countsText(addCounts(all.map(({ counts }) => counts)))
 
 /** An encrypted backup or a log without its database. The file is intact, and its message says what to do. */
 const needsAction = (f: LedgerFile): boolean => ['imessage', 'apple-notes'].includes(f.format) && f.status === 'failed' && !!f.message
@@ -181,8 +166,8 @@ interface SourceRow {
 
 const yearOf = (iso: string): number => Number(iso.slice(0, 4))
 
-/** What is in the lake by source, the largest first. @param features numbers of observations by kind, see Summary */
-export function sourceRows(sources: Source[], features: Record<string, number>): SourceRow[] {
+/** What is in the lake by source, the largest first. `counts` are those of the summary. */
+export function sourceRows(sources: Source[], counts: Counts): SourceRow[] {
   const byName = new Map<string, { first: number; last: number; fixes: number }>()
   for (const s of sources) {
     const known = byName.get(sourceName(s.feed))
@@ -190,6 +175,7 @@ export function sourceRows(sources: Source[], features: Record<string, number>):
       first: Math.min(known?.first ?? Infinity, yearOf(s.first)), last: Math.max(known?.last ?? 0, yearOf(s.last)), fixes: (known?.fixes ?? 0) + s.fixes,
     })
   }
-  const rows = [...byName].sort((a, b) => b[1].fixes - a[1].fixes).map(([name, s]) => ({ name, years: w.add.years(s.first, s.last), text: w.add.exactPoints(s.fixes) }))
-  return [...rows, ...listRecords(features).map((row) => ({ ...row, years: '' }))]
+  const rows = [...byName].sort((a, b) => b[1].fixes - a[1].fixes).map(([name, s]) => ({ name, years: w.add.years(s.first, s.last), text: w.entries.many.point(s.fixes) }))
+  const names: Record<string, string | undefined> = w.entries.names
+  return [...rows, ...listCounts(counts).flatMap(({ noun, text }) => (names[noun] ? [{ name: names[noun], years: '', text }] : []))]
 }

@@ -1,4 +1,5 @@
 import type { Kind } from '../api/types'
+import type { Schemas } from '../schema'
 import { w } from '../words'
 import { locale } from '../words/locale'
 
@@ -10,70 +11,36 @@ export interface KindRow {
   isPart?: boolean
 }
 
-/** The codes of the records that are counted together under one name, the most telling first. */
-const COUNTED = {
-  photo: ['media'], album: ['album'], mail: ['message'], chat: ['chat'], call: ['call'], post: ['post'], document: ['document'], note: ['note'], event: ['event'], task: ['task'], contact: ['contact'],
-  workout: ['workout'], sleep: ['sleep'], web: ['web_visit', 'search'], watch: ['watch'], app: ['app_use'], purchase: ['purchase'], payment: ['payment'], booking: ['booking'], install: ['install'], measure: ['measure'],
-}
+type Noun = Schemas['Noun']
+export type Counts = Schemas['Counts']
 
-const sumOf = (codes: string[], records: Record<string, number>): number => codes.reduce((sum, code) => sum + (records[code] ?? 0), 0)
+/** Puts the server's counts into words, in its order. */
+export const listCounts = (counts: Counts): { noun: Noun; text: string }[] =>
+  (Object.entries(counts) as [Noun, number][]).map(([noun, n]) => ({ noun, text: w.entries.many[noun](n) }))
 
-/** Names and counts the records that have a name of their own, except for points. */
-export const listRecords = (records: Record<string, number>): { name: string; text: string }[] =>
-  (Object.keys(COUNTED) as (keyof typeof COUNTED)[]).flatMap((key) => {
-    const n = sumOf(COUNTED[key], records)
-    return n ? [{ name: w.entries.names[key], text: w.entries.many[key](n) }] : []
-  })
+/** Says how many records there are of each sort, and never their sum, which no other page would show. */
+export const describeCounts = (counts: Counts): string => listCounts(counts).map(({ text }) => text).join(', ')
 
-/** Says how many records there are of each sort, and never their sum, which no other page would show. The activities within points are not counted. */
-export function describeRecords(records: Record<string, number>): string {
-  const points = records['fix'] ?? 0
-  const named = [...(points ? [w.add.exactPoints(points)] : []), ...listRecords(records).map(({ text }) => text)]
-  const counted = [...Object.values(COUNTED).flat(), ...(points ? ['fix', 'activity_sample'] : [])]
-  const others = sumOf(Object.keys(records).filter((code) => !counted.includes(code)), records)
-  return [...named, ...(others ? [(named.length ? w.add.otherRecords : w.add.records)(others)] : [])].join(', ')
+/** The counts of several files or imports together. */
+export function addCounts(all: Counts[]): Counts {
+  const sums: Counts = {}
+  for (const [noun, n] of all.flatMap((counts) => Object.entries(counts))) sums[noun] = (sums[noun] ?? 0) + n
+  return sums
 }
 
 /** Describes each kind of data. The text of a kind without records is empty. */
-export const describeKinds = (kinds: Kind[], records: Record<string, number>): KindRow[] =>
-  kinds.map(({ name, observations }) => {
-    const codes = name === 'photos' ? [...observations, 'album'] : observations
-    return { name, text: describeRecords(Object.fromEntries(codes.map((code) => [code, records[code] ?? 0]))) }
-  })
+export const describeKinds = (kinds: Kind[], counts: Counts): KindRow[] =>
+  kinds.map(({ name, nouns }) => ({ name, text: listCounts(counts).filter(({ noun }) => nouns.includes(noun)).map(({ text }) => text).join(', ') }))
 
-/** The parts of kinds that can be removed on their own, each with the code under which it is counted. */
-export const PARTS: Record<string, Partial<Record<Part, string>>> = { web: { music: 'music', films: 'films' }, documents: { notes: 'note' } }
-type Part = 'music' | 'films' | 'notes'
+/** The parts of kinds that can be removed on their own, each with its noun. */
+export const PARTS: Record<string, Record<string, Noun>> = { web: { music: 'music', films: 'film' }, documents: { notes: 'note' } }
 
 /** Puts after each kind those of its parts that have records or were left out. */
-export function addParts(rows: KindRow[], records: Record<string, number>, without: string[]): KindRow[] {
+export function addParts(rows: KindRow[], counts: Counts, without: string[]): KindRow[] {
   return rows.flatMap((row) => {
-    const parts = (Object.entries(PARTS[row.name] ?? {}) as [Part, string][]).filter(([name, code]) => records[code] || without.includes(name))
-    return [row, ...parts.map(([name, code]) => ({ name, text: w.browse.counts[name](records[code] ?? 0), isPart: true }))]
+    const parts = Object.entries(PARTS[row.name] ?? {}).filter(([name, noun]) => counts[noun] || without.includes(name))
+    return [row, ...parts.map(([name, noun]) => ({ name, text: w.entries.many[noun](counts[noun] ?? 0), isPart: true }))]
   })
-}
-
-/** Counts the albums apart from the other memories, because they are left out and removed with the photos. */
-export function separateAlbums(records: Record<string, number>, albums: number): Record<string, number> {
-  const memories = records['memory'] ?? 0
-  const album = Math.min(albums, memories)
-  return { ...records, memory: memories - album, album }
-}
-
-/** The kinds of which some records belong to places, such as the region events among app uses. */
-export const PLACE_RECORD_KINDS = ['app_use', 'note', 'device_state', 'document']
-
-/** Counts such records as places. Each of the sources says how many of each kind it has. */
-export function moveToPlaces(observations: Record<string, number>, sources: Record<string, number>[]): Record<string, number> {
-  const counts = { ...observations }
-  for (const kind of PLACE_RECORD_KINDS) {
-    const all = counts[kind] ?? 0
-    const found = sources.reduce((sum, source) => sum + (source[kind] ?? 0), 0)
-    const moved = Math.min(all, found)
-    counts[kind] = all - moved
-    counts['place'] = (counts['place'] ?? 0) + moved
-  }
-  return counts
 }
 
 /** The name of a kind of data for people. */

@@ -6,7 +6,7 @@ const balance = (stored: number, duplicate: number, superseded: number, rejected
   read: stored + duplicate + superseded + rejected, stored, duplicate, superseded, rejected,
 })
 const ledger = (more: Partial<Ledger>): Ledger => ({
-  id: '1', status: 'done', sample: false, started: '', finished: null, seconds: 1, message: null, replaces: null, without: [], originals: { files: 0, bytes: 0 }, files: [], ...balance(1, 0, 0, 0), ...more,
+  id: '1', status: 'done', sample: false, started: '', finished: null, seconds: 1, message: null, replaces: null, without: [], originals: { files: 0, bytes: 0 }, counts: {}, files: [], ...balance(1, 0, 0, 0), ...more,
 })
 const file = (path: string) => ({ path }) as Ledger['files'][number]
 const sum = (b: Balance) => segments(b).reduce((s, p) => s + p.width, 0)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Ledger, LedgerFile } from '../api/types'
+import type { Ledger } from '../api/types'
 import type { FileState } from './handover'
 import { endOf, type HandoverState, stateOf } from './telling'
 
@@ -8,7 +8,7 @@ const now = (more: Partial<HandoverState>): HandoverState => ({
   phase: 'reading', name: 'Google Timeline', files: files('reading'), ledgers: [], entries: 935_120, readShare: 0.62, secondsLeft: 118, missingRoom: undefined, ...more,
 })
 const ended = (more: Partial<Ledger>, points = 1_503_218): Ledger =>
-  ({ status: 'done', read: points, stored: points, duplicate: 0, rejected: 0, files: [{ read: points, observations: { fix: points } } as unknown as LedgerFile], ...more }) as Ledger
+  ({ status: 'done', read: points, stored: points, duplicate: 0, rejected: 0, files: [], counts: points ? { point: points } : {}, ...more }) as Ledger
 
 describe('while files are read', () => {
   test('it says how much of how much, and how long it takes in words', () =>
@@ -33,12 +33,13 @@ describe('while files are read', () => {
 })
 
 describe('the end is one sentence', () => {
-  const end = (ledgers: Ledger[], all = files('in'), years?: string) => endOf(now({ phase: 'over', ledgers, files: all }), 0, years)
-  test('nothing lost', () => expect(end([ended({})], files('in'), '2016 to 2019')).toMatchObject({ about: 'Imported Google Timeline', sign: 'ok', title: '1.5 million points, 2016 to 2019. No errors.' }))
+  const end = (ledgers: Ledger[], all = files('in')) => endOf(now({ phase: 'over', ledgers, files: all }), 0)
+  test('it says what was gained, not what was read', () => expect(end([ended({ gained: { counts: { photo: 2 }, first: '2018-01-01T00:00:00Z', last: '2019-12-31T12:00:00Z' } }), ended({ gained: { counts: { photo: 1 }, first: '2016-06-01T00:00:00Z', last: '2016-06-01T00:00:00Z' } })])).toMatchObject({ about: 'Imported Google Timeline', sign: 'ok', title: '3 photos, 2016 to 2019. No errors.' }))
   test('lines left out are counted', () => expect(end([ended({ rejected: 1204 })]).title).toBe('1.5 million points. 1,204 records rejected.'))
-  test('all of it was known', () => expect(end([ended({ duplicate: 1_503_218, stored: 0 })]).title).toBe('1.5 million points. All records were already imported.'))
+  test('all of it was known', () => expect(end([ended({ duplicate: 1_503_218, stored: 0, gained: { counts: {} } })]).title).toBe('Nothing new. All records were already imported.'))
+  test('other versions are not new', () => expect(end([ended({ gained: { counts: {} } })]).title).toBe('Nothing new. The files have other details of what was already imported.'))
   test('it never says that nothing is lost when a file is bad', () => expect(end([ended({})], files('in', 'in', 'bad'))).toMatchObject({ about: 'Imported 2 files', title: '1.5 million points.' }))
   test('what was read before somebody stopped it is in', () => expect(end([ended({ status: 'cancelled' }, 7988)])).toMatchObject({ about: 'Import stopped', title: 'Imported 7,988 points. The rest was skipped.' }))
   test('a file that cannot be read', () => expect(end([ended({ status: 'failed' }, 0)], files('bad'))).toMatchObject({ sign: 'bad', title: 'No records found.' }))
-  test('files of an earlier visit need the person', () => expect(endOf(now({ phase: 'none', files: [] }), 1, undefined).title).toBe('1 file needs attention'))
+  test('files of an earlier visit need the person', () => expect(endOf(now({ phase: 'none', files: [] }), 1).title).toBe('1 file needs attention'))
 })

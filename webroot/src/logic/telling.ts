@@ -1,7 +1,7 @@
 import type { Archive, Ledger } from '../api/types'
 import { w } from '../words'
 import { fileName } from '../words/format'
-import { type FileState, foundText } from './handover'
+import { countsText, type FileState, foundText, gainOf } from './handover'
 import { hasCountMismatch } from './ledger'
 
 /** What a card says: a quiet line with its sign, the title, and a sentence. */
@@ -54,19 +54,25 @@ export function stateOf(h: HandoverState, hasLife: boolean): Told {
   return { about: isSending ? w.add.taking(h.name) : w.add.reading(h.name), sign: '', title: soFar(h), text: left + (isSending ? w.add.keepOpen : hasLife ? w.add.goOn : w.add.goesOn) }
 }
 
-/** What is told at the end. @param interrupted number of files of an earlier visit of which only a part is here @param years such as "2016 to 2019" */
-export function endOf(h: HandoverState, interrupted: number, years: string | undefined): Told {
+/** The years of what was gained, such as "2016 to 2019", if it has any. */
+function listYears(ledgers: Ledger[]): string[] {
+  const years = ledgers.flatMap(({ gained }) => [gained?.first ?? [], gained?.last ?? []].flat()).map((time) => new Date(time).getFullYear())
+  return years.length ? [w.add.years(Math.min(...years), Math.max(...years))] : []
+}
+
+/** What is told at the end. @param interrupted number of files of an earlier visit of which only a part is here */
+export function endOf(h: HandoverState, interrupted: number): Told {
   const bad = h.files.filter((f) => f.state === 'bad').length + interrupted
-  const found = foundText(h.ledgers.flatMap((l) => l.files))
+  const gained = countsText(gainOf(h.ledgers))
   if (!h.ledgers.length) return { about: w.add.partly, sign: 'bad', title: w.add.filesNeedYou(bad), text: '' }
-  if (h.ledgers.some((l) => l.status === 'cancelled')) return { about: w.add.stopped, sign: '', title: found ? w.add.stoppedAt(found) : w.add.stoppedAtOnce, text: '' }
+  if (h.ledgers.some((l) => l.status === 'cancelled')) return { about: w.add.stopped, sign: '', title: gained ? w.add.stoppedAt(gained) : w.add.stoppedAtOnce, text: '' }
   const unrecognised = h.ledgers.flatMap((l) => l.unrecognised ?? []).map((u) => fileName(u.archive))
-  if (unrecognised.length) return { about: unrecognised.join(', '), sign: 'bad', title: w.importFindings.title, text: found && w.importFindings.found(found) }
+  if (unrecognised.length) return { about: unrecognised.join(', '), sign: 'bad', title: w.importFindings.title, text: gained && w.importFindings.found(gained) }
   const [first] = h.files
-  if (!found) return { about: bad ? w.add.notRead(first && h.files.length === 1 ? fileName(first.name) : h.name) : w.add.isIn(h.name), sign: bad ? 'bad' : 'ok', title: w.add.nothingFound, text: '' }
+  if (!gained && !foundText(h.ledgers)) return { about: bad ? w.add.notRead(first && h.files.length === 1 ? fileName(first.name) : h.name) : w.add.isIn(h.name), sign: bad ? 'bad' : 'ok', title: w.add.nothingFound, text: '' }
   const rejected = h.ledgers.reduce((sum, l) => sum + l.rejected, 0)
   const isKnown = h.ledgers.every((l) => l.read === l.duplicate)
-  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : h.ledgers.some(hasCountMismatch) ? w.importFindings.countsDiffer : isKnown ? w.add.nothingNew : w.add.nothingLost
+  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : h.ledgers.some(hasCountMismatch) ? w.importFindings.countsDiffer : isKnown ? w.add.nothingNew : gained ? w.add.nothingLost : w.add.onlyDetails
   const good = h.files.length - bad + h.files.filter((f) => f.isIntact).length
-  return { about: h.files.length > 1 && (bad || !h.archive) ? w.add.filesAreIn(good) : w.add.isIn(h.name), sign: 'ok', title: `${[found, ...(years ? [years] : [])].join(', ')}. ${loss}`.trim(), text: '' }
+  return { about: h.files.length > 1 && (bad || !h.archive) ? w.add.filesAreIn(good) : w.add.isIn(h.name), sign: 'ok', title: `${gained ? `${[gained, ...listYears(h.ledgers)].join(', ')}.` : w.add.nothingGained} ${loss}`.trim(), text: '' }
 }

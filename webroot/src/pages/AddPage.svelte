@@ -32,7 +32,7 @@
     api.sources().then((s) => (sources = s), (e: unknown) => lake.report(e))
   })
 
-  const here = $derived(sourceRows(sources ?? [], lake.summary?.features ?? {}))
+  const here = $derived(sourceRows(sources ?? [], lake.summary?.counts ?? {}))
   const hasCard = $derived(handover.phase !== 'none' || uploads.interrupted.length > 0)
   const earlier = $derived(foldReplaced(imports.finished.flatMap((entry) => entry.ledger ?? [])).filter((f) => !handover.ledgers.some((l) => l.id === f.ledger.id)))
 

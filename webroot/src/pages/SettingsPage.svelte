@@ -10,7 +10,7 @@
   import KindRows from '../imports/KindRows.svelte'
   import { clock, count, longDay, recentDay } from '../words/format'
   import { isSetUpStep, matterOf } from '../logic/health'
-  import { describeKinds, moveToPlaces, PLACE_RECORD_KINDS, separateAlbums } from '../logic/kinds'
+  import { type Counts, describeKinds } from '../logic/kinds'
   import { findSettingsGroup } from '../logic/navigation'
   import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
@@ -90,20 +90,20 @@
     }),
   )
 
-  let placeRecords = $state.raw<Record<string, number>>({})
-  /** Changes only with these counts, and not with every point that a phone sends. */
-  const mixedRecords = $derived(PLACE_RECORD_KINDS.reduce((sum, kind) => sum + (lake.summary?.features[kind] ?? 0), 0))
+  let stored = $state.raw<Counts>({})
+  /** Changes with these counts, but not with every point that a phone sends. */
+  const version = $derived(lake.summary && JSON.stringify({ ...lake.summary.counts, point: !!lake.summary.fixes }))
   $effect(() => {
-    if (group !== 'data' || !mixedRecords) return
+    if (group !== 'data' || !version) return
     const stop = new AbortController()
-    api.countKind('places', undefined, stop.signal).then(
-      (found) => (placeRecords = found.records),
+    api.countStored(stop.signal).then(
+      (counts) => (stored = counts),
       (e: unknown) => stop.signal.aborted || lake.report(e),
     )
     return () => stop.abort()
   })
 
-  const held = $derived(lake.summary ? describeKinds(kinds.all, separateAlbums({ ...moveToPlaces(lake.summary.features, [placeRecords]), fix: lake.summary.fixes }, lake.summary.albums ?? 0)).filter((k) => k.text) : [])
+  const held = $derived(describeKinds(kinds.all, lake.summary?.fixes ? { ...stored, point: lake.summary.fixes } : stored).filter((k) => k.text))
   const here = $derived(loaded?.browsers.find((b) => b.current))
   const others = $derived(loaded ? loaded.browsers.length - (here ? 1 : 0) : 0)
 </script>
@@ -155,7 +155,7 @@
         {#if held.length}
           <Section title={s.kinds}>
             <div class="held" data-testid="stored-kinds"><KindRows rows={held} /></div>
-            <p class="line small dim">{s.kindsText} {PLACE_RECORD_KINDS.some((kind) => placeRecords[kind]) ? s.kindsOfPlaces : ''}</p>
+            <p class="line small dim">{s.kindsText}</p>
           </Section>
         {/if}
         <Section title={s.keptSafe}>

@@ -16,9 +16,8 @@ export const settings: typeof import('./en-settings').settings = {
       `Deine Standortdaten von ${from} bis ${to} (${zone}) werden gelöscht und bei künftigen Importen übersprungen. Das lässt sich nicht rückgängig machen.`,
     loading: 'Betroffene Daten werden ermittelt …',
     retry: 'Erneut versuchen',
-    counts: (points, others) =>
-      `Gelöscht ${points === 1 && !others ? 'wird' : 'werden'} ${count(points)} ${points === 1 ? 'Punkt' : 'Punkte'}${others ? ` und ${count(others)} ${others === 1 ? 'weiterer Datensatz' : 'weitere Datensätze'}` : ''}.`,
-    redacted: (n) => `Bei ${plural(n, 'Foto oder anderen Datensatz', 'Fotos oder anderen Datensätzen')} wird der Standort entfernt.`,
+    counts: (what) => (what ? `Gelöscht werden: ${what}.` : 'Es werden keine Datensätze gelöscht.'),
+    redacted: (what) => `Nur den Standort verlieren: ${what}.`,
     notImported: { unread: 'Nicht oder teilweise gelesene Dateien', skipped: 'Teilweise importierte Dateien', rejected: 'Abgelehnte Datensätze' },
     lost: 'Was daraus nicht importiert wurde, geht verloren.',
     actions: {
@@ -178,7 +177,6 @@ export const settings: typeof import('./en-settings').settings = {
 
   kinds: 'Gespeicherte Daten',
   kindsText: 'Das sind die gespeicherten Einträge. Das Archiv zeigt Kopien nur einmal und führt auch Anhänge unter Dokumente auf.',
-  kindsOfPlaces: 'Check-ins, Reisetagebücher und die Dateien von Standortquellen zählen hier zu den Standortdaten.',
   take: 'Daten herunterladen',
   takeText: 'in offenen Formaten',
   export: 'Exportieren',

@@ -207,10 +207,7 @@ export const add = {
   sources: { timeline: 'Google Timeline', tracks: 'GPS tracks', audio: 'Audio files', workbook: 'Excel workbook' },
   years: (from: number, to: number) => (from === to ? String(from) : `${from} to ${to}`),
   points: (n: number) => `${roughly(n)} ${n === 1 ? 'point' : 'points'}`,
-  exactPoints: (n: number) => plural(n, 'point'),
   entries: (n: number) => `${roughly(n)} ${n === 1 ? 'record' : 'records'}`,
-  records: (n: number) => plural(n, 'record'),
-  otherRecords: (n: number) => plural(n, 'other record'),
   moreKinds: (n: number) => `${count(n)} more data types`,
 
   // While files are handed over and read
@@ -288,6 +285,8 @@ export const add = {
   partly: 'Upload incomplete',
   notRead: (what: string) => `Could not import ${what}`,
   nothingNew: 'All records were already imported.',
+  nothingGained: 'Nothing new.',
+  onlyDetails: 'The files have other details of what was already imported.',
   nothingFound: 'No records found.',
   nothingLost: 'No errors.',
   leftOut: (n: number) => `${plural(n, 'record')} rejected.`,
@@ -337,11 +336,6 @@ export const add = {
   removesNothing: 'No records will be removed. Those that another import also has are kept.',
   countingKind: 'Counting the records…',
   /** Where the names of search results do not fit. */
-  removedRecords: {
-    fix: 'Points', activity_sample: 'Detected activities', place: 'Saved places', memory: 'Imported trips', album: 'Albums',
-    media: 'Photos, videos and their sidecars', device_state: 'Device states',
-  } as Record<string, string>,
-  placeRecords: { app_use: 'Region events and check-ins', note: 'Travel diaries and tips', device_state: 'Device states with a place', document: 'Files of location sources' } as Record<string, string>,
   placeFiles: 'These files of location sources are removed whole:',
   clearsQuarantine: (n: number) => `This also deletes ${plural(n, 'message')} from your devices that could not be read in full and may contain other data.`,
   removedKind: (name: string, n: number) => `${name}: ${plural(n, 'record')} removed.`,

@@ -17,9 +17,8 @@ export const settings = {
       `This deletes your location data from ${from} to ${to} (${zone}) and excludes it from future imports. It cannot be undone.`,
     loading: 'Checking what will be deleted…',
     retry: 'Try again',
-    counts: (points: number, others: number) =>
-      `${count(points)} ${points === 1 ? 'point' : 'points'}${others ? ` and ${count(others)} other ${others === 1 ? 'record' : 'records'}` : ''} will be deleted.`,
-    redacted: (n: number) => `The location will be removed from ${plural(n, 'photo or other record', 'photos or other records')}.`,
+    counts: (what: string) => (what ? `This deletes ${what}.` : 'No records will be deleted.'),
+    redacted: (what: string) => `The location will be removed from ${what}.`,
     notImported: { unread: 'Unread or partly read files', skipped: 'Partly imported files', rejected: 'Rejected records' } as Record<string, string>,
     lost: 'Whatever was not imported from it is lost.',
     actions: {
@@ -180,7 +179,6 @@ export const settings = {
 
   kinds: 'Stored data',
   kindsText: 'These are the stored records. The library shows copies only once, and lists attachments under Documents too.',
-  kindsOfPlaces: 'Check-ins, travel diaries and the files of location sources count as location records here.',
   take: 'Download your data',
   takeText: 'in open formats',
   export: 'Export',

@@ -97,6 +97,7 @@ final class MemoryStore {
                             Map.of(),
                             List.of(),
                             List.of(),
+                            Optional.empty(),
                             Optional.empty());
                 }));
         bus.answer(

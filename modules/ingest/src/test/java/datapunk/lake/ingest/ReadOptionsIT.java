@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.model.ElementNames;
 import datapunk.lake.testkit.TestDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,7 @@ class ReadOptionsIT {
         start(lake, gpx, Map.of("dateOrder", "mdy"));
         Ledger ledger = lake.awaitEnd();
         assertTrue(ledger.message().orElseThrow().startsWith("--date-order had no effect"));
-        assertEquals(1, ledger.files().getFirst().elements().get(Ledger.REPEATED_FIXES));
+        assertEquals(1, ledger.files().getFirst().elements().get(ElementNames.REPEATED_FIXES));
     }
 
     @Test

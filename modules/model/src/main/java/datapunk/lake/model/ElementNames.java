@@ -17,6 +17,9 @@ public final class ElementNames {
     /** Followed by the code of a kind: how many of these items belong to places instead of the kind's group. */
     public static final String PLACES = "#places:";
 
+    /** How many fixes have the time, position and device of the one before. The lake shows them as one point. */
+    public static final String REPEATED_FIXES = "#repeated-fixes";
+
     /** Followed by the code of a kind: how many of these items were read from emails, and go with them. */
     public static final String FROM_EMAILS = "#mail:";
 
@@ -39,6 +42,7 @@ public final class ElementNames {
     /** Whether this is one of these names. */
     public static boolean isReserved(String name) {
         return name.startsWith(PLACES)
+                || name.equals(REPEATED_FIXES)
                 || name.startsWith(FROM_EMAILS)
                 || name.startsWith(STATEMENT_LAYOUT)
                 || name.startsWith(POSSIBLE_STATEMENT)

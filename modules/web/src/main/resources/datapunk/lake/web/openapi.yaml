@@ -5921,6 +5921,8 @@ paths:
       x-access: member
       summary: List the kinds of data that an import can skip, and what each includes.
       description: Albums have the kind `memory`, but belong to `photos`.
+      parameters:
+        - {name: stored, in: query, description: Add the `counts` of the account., schema: {type: boolean, default: false}}
       responses:
         '200':
           description: The kinds of data, which are the same for all accounts.
@@ -5934,10 +5936,12 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [name, observations]
+                      required: [name, observations, nouns]
                       properties:
                         name: {$ref: '#/components/schemas/DataKind'}
                         observations: {type: array, items: {type: string}, description: The record kinds that it includes.}
+                        nouns: {type: array, items: {$ref: '#/components/schemas/Noun'}}
+                  counts: {$ref: '#/components/schemas/Counts', description: 'Those of the summary, with the files and device states that belong to `places` counted apart.'}
         default: {$ref: '#/components/responses/Problem'}
   /api/kinds/{kind}:
     parameters:
@@ -8306,8 +8310,8 @@ components:
     Summary:
       type: object
       examples:
-        - {"generation": 12, "fixes": 3, "first": "2020-01-02T03:04:05.678Z", "last": "2020-02-01T00:00:00Z", "days": 2, "bounds": [13.3, 52.4, 13.5, 52.6], "features": {"stay": 4}, "sources": [{"feed": "google.records", "fixes": 3}], "countries": 1, "located": true, "sample": false}
-      required: [generation, fixes, first, last, days, bounds, features, sources, countries, sample, located]
+        - {"generation": 12, "fixes": 3, "first": "2020-01-02T03:04:05.678Z", "last": "2020-02-01T00:00:00Z", "days": 2, "bounds": [13.3, 52.4, 13.5, 52.6], "features": {"stay": 4}, "counts": {"point": 3, "stay": 4}, "sources": [{"feed": "google.records", "fixes": 3}], "countries": 1, "located": true, "sample": false}
+      required: [generation, fixes, first, last, days, bounds, features, counts, sources, countries, sample, located]
       properties:
         generation: {type: integer}
         fixes: {type: integer}
@@ -8316,7 +8320,7 @@ components:
         days: {type: integer}
         bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}, minItems: 4, maxItems: 4}
         features: {type: object, description: Counts by kind., additionalProperties: {type: integer}}
-        albums: {type: integer, description: 'How many records of the kind `memory` are albums, which belong to `photos`.'}
+        counts: {$ref: '#/components/schemas/Counts'}
         sources:
           type: array
           items:
@@ -9173,8 +9177,8 @@ components:
       type: object
       description: The result or preview of a deletion.
       examples:
-        - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "keep"}]}
-      required: [observations, originals, start, end, zone, removed, redacted, files]
+        - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "removedCounts": {"point": 60}, "redactedCounts": {"photo_record": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "keep"}]}
+      required: [observations, originals, start, end, zone, removed, redacted, removedCounts, redactedCounts, files]
       properties:
         observations: {type: integer, description: 'Deleted records, counted once for each file that reported them.'}
         originals: {type: array, description: Names of the uploaded files that are removed., items: {type: string}}
@@ -9184,6 +9188,8 @@ components:
         removed: {type: object, description: Distinct deleted records by kind., additionalProperties: {type: integer}}
         placeFiles: {type: array, description: The paths of up to 100 files of location sources that go whole., items: {type: string}}
         redacted: {type: object, description: Records that only lose their location., additionalProperties: {type: integer}}
+        removedCounts: {$ref: '#/components/schemas/Counts'}
+        redactedCounts: {$ref: '#/components/schemas/Counts'}
         files:
           type: array
           description: The imported files that contain points in the period.
@@ -9991,12 +9997,25 @@ components:
       type: string
       description: A kind of data, or a part of one. `music` and `films` belong to `web`, and `notes` to `documents`.
       enum: [places, health, photos, mail, chats, posts, appointments, contacts, web, documents, devices, money, bookings, music, films, notes]
+    Noun:
+      type: string
+      description: What records are called where they are counted. `GET /api/kinds` gives the kind of data of each.
+      enum: [point, photo, audio, media_file, photo_record, album, mail, chat, call, post, document, note, event, task,
+        contact, workout, sleep, web, watch, music, film, app, purchase, payment, booking, install, measure, vital,
+        stay, move, path, trip, saved_place, activity, check_in, travel_note, place_state, place_file, device_state, sensor, access]
+    Counts:
+      type: object
+      description: |
+        Numbers of records by `Noun`, without zeros. A `photo` is a photo or video of the gallery. It consists of any number
+        of `media_file`s and of `photo_record`s, such as sidecars. Previews count both as `photo_record`.
+      additionalProperties: {type: integer}
     KindsCounted:
       type: object
-      required: [records, placeFiles, quarantined]
+      required: [counts, records, placeFiles, quarantined]
       properties:
         placeFiles: {type: array, description: The paths of up to 100 files of location sources that go whole., items: {type: string}}
         quarantined: {type: integer, description: Quarantined messages of devices that are cleared.}
+        counts: {$ref: '#/components/schemas/Counts'}
         records:
           type: object
           additionalProperties: {type: integer}
@@ -10047,7 +10066,7 @@ components:
     Ledger:
       type: object
       description: An import report. In total and for each file, read = stored + duplicate + superseded + rejected.
-      required: [id, status, sample, started, finished, seconds, message, replaces, without, originals, read, stored, duplicate, superseded, rejected, files]
+      required: [id, status, sample, started, finished, seconds, message, replaces, without, originals, read, stored, duplicate, superseded, rejected, counts, files]
       properties:
         id: {type: string, format: uuid}
         status: {$ref: '#/components/schemas/ImportStatus'}
@@ -10091,6 +10110,15 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
+        counts: {$ref: '#/components/schemas/Counts', description: 'What its files contain, whether it is new or not.'}
+        gained:
+          type: object
+          description: What the lake had more of at its end than at its start. Absent until then, and for the imports of releases that did not count it.
+          required: [counts]
+          properties:
+            counts: {$ref: '#/components/schemas/Counts'}
+            first: {type: string, format: date-time, description: 'The time of the earliest record in the files that added any. Appointments, tasks, bookings and documents do not count.'}
+            last: {type: string, format: date-time}
         possibleStatements:
           type: array
           description: The tables that may be bank statements but were not read as such, at most 50 for each archive. Present only if there are any and the import is done.
@@ -10133,7 +10161,7 @@ components:
         files: {type: array, items: {$ref: '#/components/schemas/FileLine'}}
     FileLine:
       type: object
-      required: [path, format, status, read, stored, duplicate, superseded, rejected, rejects, elements, observations, partial, message, bytes, readAgain, fewer]
+      required: [path, format, status, read, stored, duplicate, superseded, rejected, rejects, elements, observations, counts, partial, message, bytes, readAgain, fewer]
       properties:
         path: {type: string}
         format: {type: string}
@@ -10153,11 +10181,10 @@ components:
               count: {type: integer}
         elements: {type: object, description: 'Counts of the source''s own elements, under the names that it uses.', additionalProperties: {type: integer}}
         observations: {type: object, description: Record counts by kind., additionalProperties: {type: integer}}
-        placeRecords: {type: object, description: How many of these belong to `places` although their kind does not., additionalProperties: {type: integer}}
+        counts: {$ref: '#/components/schemas/Counts'}
         partial: {type: boolean}
         message: {type: [string, 'null'], description: 'Why the file failed or was only partly read, and any assumptions made.'}
         bytes: {type: integer}
-        repeatedFixes: {type: integer, description: 'Number of points with the same time, location and device as the previous one. They are stored as one point.'}
         masked:
           type: [integer, 'null']
           description: Number of masked secrets, or null if they were not counted.

@@ -276,6 +276,7 @@ public final class WebRig implements AutoCloseable {
                 Map.of(),
                 List.of(),
                 List.of(line),
+                Optional.empty(),
                 Optional.empty());
     }
 

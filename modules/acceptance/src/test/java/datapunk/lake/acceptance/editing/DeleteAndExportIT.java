@@ -107,7 +107,7 @@ class DeleteAndExportIT extends BrowserTestCase {
             Locator preview = session.byTestId("deletion-preview");
             preview.getByText("Kept. It still contains these locations.").waitFor();
             assertTrue(
-                    preview.innerText().contains("The location will be removed from 1 photo or other record."),
+                    preview.innerText().contains("The location will be removed from 1 photo record."),
                     preview::innerText);
             session.awaitText("(Asia/Tokyo)");
             session.assertAccessible();

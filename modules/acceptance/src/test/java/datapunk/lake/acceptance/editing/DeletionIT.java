@@ -295,7 +295,7 @@ class DeletionIT {
                         .map(file -> ((JsonObject) file).getJsonObject("contents"))
                         .toList());
         String dropping = String.join("\n", DeletionText.preview("", lake.client.previewDeletion(deletion("drop"))));
-        assertTrue(dropping.contains("2 location records, 1 rejected record"), dropping);
+        assertTrue(dropping.contains("places: 2, rejected records: 1"), dropping);
         assertTrue(dropping.contains("Whatever was not imported from it is lost."), dropping);
 
         assertEquals(preview, lake.client.delete(deletion("auto")));

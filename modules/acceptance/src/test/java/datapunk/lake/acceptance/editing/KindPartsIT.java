@@ -106,7 +106,7 @@ class KindPartsIT {
                     lake.database().queryText("select name from account where shard_key = " + lake.readAccountId());
             LakeProgram.assertPrints(
                     0,
-                    "This removes:\n  document: 1 record\n  note: 1 record\n2 records removed.",
+                    "This removes:\n  1 document\n  1 note\n2 records removed.",
                     program.run("remove", "documents", "--account", account));
         }
     }

@@ -122,13 +122,13 @@ class RemovalPageIT extends BrowserTestCase {
             session.screenshot("kind-parts");
             session.byTestId("remove-web").click();
             Locator rows = session.byTestId("removal-preview").locator("li");
-            assertThat(rows).hasText(new String[] {"Music 2", "Films and videos 1", "Searches 1"});
+            assertThat(rows).hasText(new String[] {"1 page or search", "2 plays", "1 viewing"});
             session.assertAccessible();
             session.screenshot("remove-kind");
             session.page.keyboard().press("Escape");
 
             session.byTestId("remove-music").click();
-            assertThat(rows).hasText(new String[] {"Music 2"});
+            assertThat(rows).hasText(new String[] {"2 plays"});
             session.page.locator("dialog[open]").getByTestId("confirm").click();
             session.awaitText("Music: 2 records removed.");
             assertThat(session.byTestId("remove-music")).isHidden();

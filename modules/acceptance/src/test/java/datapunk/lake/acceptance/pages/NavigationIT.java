@@ -120,10 +120,11 @@ class NavigationIT extends BrowserTestCase {
         String sentence = LedgerSummary.format(sample, 1000, 0).getFirst();
         List<String> phrases = List.of(sentence.split(", "));
         assertTrue(phrases.size() > 10, sentence);
-        // The page has a row of points for each source, and none for the other records.
-        phrases.subList(1, phrases.size() - 1)
-                .forEach(phrase -> assertThat(imported.getByText(phrase, new Locator.GetByTextOptions().setExact(true)))
-                        .isVisible());
+        Locator all = session.go("#/settings/data").byTestId("stored-kinds");
+        // The settings count the files and device states about places apart, and add the timeline's stays and moves.
+        phrases.subList(1, phrases.size()).stream()
+                .filter(phrase -> !phrase.matches(".* (stay|move|imported trip|device state|document)s?[.]?"))
+                .forEach(phrase -> assertThat(all).containsText(phrase.replaceFirst("[.].*", "")));
     }
 
     @Test

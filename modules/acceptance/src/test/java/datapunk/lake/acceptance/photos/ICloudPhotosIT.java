@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.app.output.LedgerSummary;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +218,48 @@ class ICloudPhotosIT extends PhotoTestCase {
             var found = new MemberLake(lake).send(key, "GET", "/api/search?q=lake&kind=memory", "");
             assertEquals(isReadable, found.body().contains("Lake"), group);
         });
+    }
+
+    /** Asserts that an import reports what the gallery has gained, and returns its report. */
+    private JsonObject assertGain(long photos, String sentence, Callable<JsonObject> load) throws Exception {
+        long before = http.json("/api/photos/days").getLong("total");
+        JsonObject report = load.call();
+        assertEquals(photos, http.json("/api/photos/days").getLong("total") - before);
+        assertEquals(
+                photos, report.getJsonObject("gained").getJsonObject("counts").getLong("photo", 0L));
+        String summary = LedgerSummary.format(report, 200, 0).getFirst();
+        assertTrue(summary.startsWith(sentence), summary);
+        assertEquals(
+                before + photos, lake.client.summary().getJsonObject("counts").getLong("photo"));
+        return report;
+    }
+
+    @Test
+    void theSummarySaysWhatTheGalleryGained() throws Exception {
+        byte[] copied = camera("2008-07-01T10:00");
+        List<Object> export = List.of(
+                ONE + "Photos/IMG_0901.JPG", copied,
+                ONE + "Photos/Copies/IMG_0901.JPG", copied,
+                ONE + "Photos/IMG_0902.JPG", plain(31),
+                ONE + "Photos/IMG_0902.MOV", video(31),
+                ONE + "Photos/IMG_0903.JPG", plain(32),
+                ONE + TABLE,
+                        table(
+                                "IMG_0901.JPG 2008-07-01T10:00",
+                                "IMG_0902.JPG 2008-07-02T10:00",
+                                "IMG_0902.MOV 2008-07-02T10:00",
+                                "IMG_0903.JPG 2009-07-03T10:00"));
+        JsonObject first = assertGain(3, "Imported 3 photos.", () -> load(export.toArray()));
+        assertEquals(JsonObject.of("media_file", 5, "photo_record", 4), first.getJsonObject("counts"));
+        assertEquals("2008-07-01T10:00:00Z", first.getJsonObject("gained").getString("first"));
+        assertEquals("2009-07-03T10:00:00Z", first.getJsonObject("gained").getString("last"));
+
+        assertGain(0, "Nothing new", () -> lake.awaitEnd(lake.client.reread(first.getString("id"), false, List.of())));
+        assertGain(0, "Nothing new", () -> load(export.toArray()));
+        assertGain(
+                1,
+                "Imported 1 photo.",
+                () -> load("a/IMG_0901.JPG", copied, "a/IMG_0904.JPG", camera("2008-07-04T10:00")));
     }
 
     @Test

@@ -4,11 +4,20 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The preview and the result of a deletion as lines of text, from the JSON of the API. */
 public final class DeletionText {
+    private static final Map<String, String> NOT_IMPORTED = Map.of(
+            "unread",
+            "unread or partly read files",
+            "skipped",
+            "partly imported files",
+            "rejected",
+            "rejected records");
+
     private DeletionText() {}
 
     /** What would go. {@code period} is the time as the user gave it. */
@@ -26,16 +35,16 @@ public final class DeletionText {
 
     private static List<String> lines(String heading, JsonObject report, boolean done) {
         List<String> lines = new ArrayList<>(List.of(heading));
-        JsonObject removed = report.getJsonObject("removed");
-        JsonObject redacted = report.getJsonObject("redacted");
+        JsonObject removed = report.getJsonObject("removedCounts");
+        JsonObject redacted = report.getJsonObject("redactedCounts");
         if (!removed.isEmpty()) {
-            lines.add("  " + records(removed));
+            lines.add("  " + CountsText.describe(removed));
         }
         for (Object path : report.getJsonArray("placeFiles", new JsonArray())) {
             lines.add("  the whole document " + path);
         }
         if (!redacted.isEmpty()) {
-            lines.add("  only the location of " + records(redacted));
+            lines.add("  only the location of " + CountsText.describe(redacted));
         }
         if (removed.isEmpty() && redacted.isEmpty()) {
             lines.add("  no records (there is no location data in this period)");
@@ -43,7 +52,7 @@ public final class DeletionText {
         for (Object each : report.getJsonArray("files")) {
             var file = (JsonObject) each;
             lines.add("");
-            lines.add(file.getString("name") + " (" + TextFormat.bytes(file.getLong("bytes")) + "): "
+            lines.add(file.getString("name") + " (" + TextFormat.bytes(file.getLong("bytes")) + ") with "
                     + contents(file.getJsonObject("contents")));
             lines.add("  " + action(file, done));
         }
@@ -71,43 +80,10 @@ public final class DeletionText {
                 .anyMatch(file.getJsonObject("contents")::containsKey);
     }
 
-    private static String records(JsonObject kinds) {
-        return kinds.fieldNames().stream()
-                .map(kind -> TextFormat.number(kinds.getLong(kind), noun(kind)))
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String noun(String kind) {
-        return switch (kind) {
-            case "fix" -> "point";
-            case "media" -> "media file";
-            case "chat" -> "chat message";
-            case "event" -> "appointment";
-            case "search", "watch", "app_use", "memory", "access" -> kind.replace('_', ' ') + " record";
-            default -> kind.replace('_', ' ');
-        };
-    }
-
     private static String contents(JsonObject groups) {
         return groups.fieldNames().stream()
-                .map(group -> TextFormat.number(
-                        groups.getLong(group),
-                        switch (group) {
-                            case "places" -> "location record";
-                            case "photos" -> "photo record";
-                            case "mail" -> "email";
-                            case "chats" -> "chat record";
-                            case "posts" -> "post";
-                            case "money" -> "payment";
-                            case "bookings" -> "booking";
-                            case "documents" -> "document";
-                            case "appointments" -> "appointment";
-                            case "contacts" -> "contact";
-                            case "devices" -> "device record";
-                            case "unread" -> "unread or partly read file";
-                            case "skipped" -> "partly imported file";
-                            default -> group + " record";
-                        }))
+                .sorted()
+                .map(group -> NOT_IMPORTED.getOrDefault(group, group) + ": " + TextFormat.number(groups.getLong(group)))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -4,6 +4,7 @@ import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Prints a ledger for people and for programs. */
 public final class LedgerPrinter {
@@ -40,9 +41,9 @@ public final class LedgerPrinter {
         FindingLines.FIELDS.stream()
                 .filter(ledger::containsKey)
                 .forEach(field -> json.put(field, ledger.getValue(field)));
-        if (ledger.containsKey("inputs")) {
-            json.put("inputs", ledger.getValue("inputs"));
-        }
+        Stream.of("inputs", "gained")
+                .filter(ledger::containsKey)
+                .forEach(field -> json.put(field, ledger.getValue(field)));
         return json.put("files", files);
     }
 

@@ -49,23 +49,32 @@ public final class LedgerSummary {
         return summary.lines;
     }
 
-    private void addArrivals() {
-        String found = RecordCounts.describe(files);
+    private String describeArrivals() {
+        String found = CountsText.describe(ledger.getJsonObject("counts"));
+        boolean isInLake = Set.of("done", "failed", "cancelled").contains(ledger.getString("status"));
+        if (found.isEmpty()) {
+            return isInLake ? "Nothing was imported." : "Read no records.";
+        }
+        if (!isInLake || !ledger.containsKey("gained")) {
+            return "Read " + found + ".";
+        }
+        String gained = CountsText.describe(ledger.getJsonObject("gained").getJsonObject("counts"));
         long duplicates = ledger.getLong("duplicate", 0L);
-        boolean isKnown = duplicates > 0 && duplicates + ledger.getLong("rejected", 0L) == ledger.getLong("read", 0L);
-        String sentence;
-        if (!Set.of("done", "failed", "cancelled").contains(ledger.getString("status"))) {
-            sentence = "Read " + (found.isEmpty() ? "no records" : found) + ".";
-        } else if (found.isEmpty()) {
-            sentence = "Nothing was imported.";
-        } else if (isKnown) {
-            sentence = "Nothing new was imported. The lake already had " + found + ".";
-        } else {
-            sentence = "Imported " + found + "."
+        if (!gained.isEmpty()) {
+            return "Imported " + gained + "."
                     + (duplicates > 0
-                            ? " The lake already had " + TextFormat.number(duplicates) + " of these records."
+                            ? " The lake already had " + TextFormat.number(duplicates, "record") + " of these files."
                             : "");
         }
+        long updates = ledger.getLong("stored", 0L) + ledger.getLong("superseded", 0L);
+        return "Nothing new was imported. "
+                + (updates == 0
+                        ? "The lake already had " + found + "."
+                        : "Read " + found + ", with other details of what the lake already had.");
+    }
+
+    private void addArrivals() {
+        String sentence = describeArrivals();
         // A number stays on the line of its noun.
         TextFormat.wrap(sentence.replaceAll("(?<=\\d) ", "_"), "", width)
                 .forEach(line -> lines.add(line.replace('_', ' ')));

@@ -1,7 +1,6 @@
 package datapunk.lake.app.output;
 
 import static datapunk.lake.app.output.LedgerTableTest.file;
-import static datapunk.lake.app.output.LedgerTableTest.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,8 +13,24 @@ import org.junit.jupiter.api.Test;
 class LedgerSummaryTest {
     private static final String ZONE = "Local times are shown in your time zone. Use --zone to change this.";
 
-    private static JsonObject fileWith(String path, String format, String kind, long records) {
-        return file(path, format, records, 0).put("observations", JsonObject.of(kind, records));
+    private static JsonObject fileWith(String path, String format, String noun, long records) {
+        return file(path, format, records, 0).put("counts", JsonObject.of(noun, records));
+    }
+
+    /** A report in which everything that the files contain was gained. */
+    private static JsonObject ledger(JsonObject... files) {
+        var counts = new JsonObject();
+        for (JsonObject file : files) {
+            file.getJsonObject("counts", new JsonObject())
+                    .forEach(count -> counts.put(
+                            count.getKey(),
+                            counts.getLong(count.getKey(), 0L) + ((Number) count.getValue()).longValue()));
+        }
+        return gaining(counts, LedgerTableTest.ledger(files).put("counts", counts));
+    }
+
+    private static JsonObject gaining(JsonObject counts, JsonObject ledger) {
+        return ledger.put("gained", JsonObject.of("counts", counts));
     }
 
     private static JsonObject failedFile(String path, String message) {
@@ -29,28 +44,31 @@ class LedgerSummaryTest {
     }
 
     @Test
-    void beginsWithWhatArrivedAndCountsAPhotoOnce() {
-        JsonObject ledger = ledger(
-                fileWith("a/* (google-photos-sidecar)", "google-photos-sidecar", "media", 8),
-                fileWith("a/* (photo)", "photo", "media", 8).put("superseded", 2),
-                fileWith("a/bill.pdf", "document", "document", 1),
-                fileWith("a/run.gpx", "gpx", "fix", 3).put("repeatedFixes", 1),
-                fileWith("a/pulse.json", "fitbit", "heart_rate", 1200));
+    void beginsWithWhatThePagesGained() {
+        JsonObject ledger = ledger(fileWith("a/* (photo)", "photo", "media_file", 8));
         assertEquals(
                 List.of(
-                        "Imported 2 points, 6 photos, 1 document, 1,200 other records.",
+                        "Imported 1 point, 6 photos, 1,200 health values.",
                         "Import 0197c0de-0000-7000-8000-000000000001: done in 8.1 s"),
-                LedgerSummary.format(ledger, 80, 10));
+                LedgerSummary.format(gaining(JsonObject.of("vital", 1200, "photo", 6, "point", 1), ledger), 80, 10));
     }
 
     @Test
     void doesNotCallKnownOrUndoneRecordsImported() {
-        JsonObject known = file("a.mbox", "mbox", 0, 2).put("observations", JsonObject.of("message", 2));
-        assertEquals(List.of("Nothing new was imported. The lake already had 2 emails."), summarise(ledger(known)));
+        JsonObject known = file("a.mbox", "mbox", 0, 2).put("counts", JsonObject.of("mail", 2));
         assertEquals(
-                List.of("Imported 2 emails, 1 appointment. The lake already had 2 of these records."),
-                summarise(ledger(known, fileWith("a.ics", "ics", "event", 1))));
+                List.of("Nothing new was imported. The lake already had 2 emails."),
+                summarise(gaining(JsonObject.of(), ledger(known))));
+        assertEquals(
+                List.of("Nothing new was imported. Read 2 emails, with other details of what the lake already had."),
+                summarise(gaining(JsonObject.of(), ledger(known).put("superseded", 1))));
+        assertEquals(
+                List.of("Imported 1 appointment. The lake already had 2 records of these files."),
+                summarise(gaining(JsonObject.of("event", 1), ledger(known, fileWith("a.ics", "ics", "event", 1)))));
         assertEquals(List.of("Read 2 emails."), summarise(ledger(known).put("status", "undone")));
+        JsonObject withoutGain = ledger(known);
+        withoutGain.remove("gained");
+        assertEquals(List.of("Read 2 emails."), summarise(withoutGain));
     }
 
     @Test
@@ -92,7 +110,7 @@ class LedgerSummaryTest {
     void damagedRejectedMaskedAndSkippedDataStaysVisible() {
         JsonObject archive =
                 file("a.zip", "zip", 0, 0).put("partial", true).put("message", "a.zip!/r.json: It is cut off.");
-        JsonObject damaged = fileWith("a.zip!/r.json", "google-records", "fix", 2)
+        JsonObject damaged = fileWith("a.zip!/r.json", "google-records", "point", 2)
                 .put("partial", true)
                 .put("message", "It is cut off.")
                 .put("masked", 1)

@@ -25,6 +25,7 @@ import java.util.UUID;
  * @param announced names of the parts of Google Takeout that it was given, while it has not ended
  * @param files one line per content
  * @param connection the connection that fetched its files
+ * @param gain empty until it has ended, and if the release that started it did not count this
  */
 public record Ledger(
         UUID id,
@@ -39,7 +40,8 @@ public record Ledger(
         Map<String, InputState> inputs,
         List<String> announced,
         List<FileLine> files,
-        Optional<UUID> connection)
+        Optional<UUID> connection,
+        Optional<Gain> gain)
         implements BusMessage {
 
     public Ledger {
@@ -51,10 +53,17 @@ public record Ledger(
     }
 
     /**
-     * A key of {@link FileLine#elements} that is not the source's own: the number of fixes with the same time, position and
-     * device as the one before. The lake shows such fixes as one point.
+     * What the lake had more of at the end of an import than at its start.
+     *
+     * @param stored the numbers, under the names of the SQL function {@code stored_counts}
+     * @param first UTC milliseconds of the earliest point, photo or other entry in the files that added any
+     * @param last those of the latest
      */
-    public static final String REPEATED_FIXES = "#repeated-fixes";
+    public record Gain(Map<String, Long> stored, Optional<Long> first, Optional<Long> last) {
+        public Gain {
+            stored = Map.copyOf(stored);
+        }
+    }
 
     /** Status of an import or of a file. */
     public enum Status {

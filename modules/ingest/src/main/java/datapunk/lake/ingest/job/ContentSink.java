@@ -185,7 +185,7 @@ final class ContentSink implements Sink {
                 && before.feed().equals(fix.feed())
                 && Objects.equals(before.device(), fix.device())
                 && Validator.validate(fix, latest) == ValidationResult.ACCEPTED) {
-            count(Ledger.REPEATED_FIXES);
+            count(ElementNames.REPEATED_FIXES);
         }
     }
 

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.kind.RecordNoun;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -55,10 +56,12 @@ public final class StatisticsTool {
         });
     }
 
-    /** Counts a kind of which the summary has a part that belongs to another group, as albums belong to photos. */
-    private static void countDivided(LakeView view, JsonObject records, String kind, long part, KindGroup groupOfPart) {
-        long readable =
-                records.getLong(kind, 0L) - (view.allowsKind(kind) ? part : 0) + (view.allows(groupOfPart) ? part : 0);
+    /** Albums have the kind {@code memory}, but belong to photos. */
+    private static void countAlbums(LakeView view, JsonObject records, long albums) {
+        String kind = ObservationKind.MEMORY.code();
+        long readable = records.getLong(kind, 0L)
+                - (view.allowsKind(kind) ? albums : 0)
+                + (view.allows(KindGroup.PHOTOS) ? albums : 0);
         if (readable > 0) {
             records.put(kind, readable);
         } else {
@@ -83,7 +86,7 @@ public final class StatisticsTool {
         summary.getJsonObject("features").stream()
                 .filter(count -> view.allowsKind(count.getKey()))
                 .forEach(count -> records.put(count.getKey(), count.getValue()));
-        countDivided(view, records, ObservationKind.MEMORY.code(), summary.getLong("albums", 0L), KindGroup.PHOTOS);
+        countAlbums(view, records, summary.getJsonObject("counts").getLong(RecordNoun.ALBUM.code(), 0L));
         countPlaceRecords(view, records);
         countChatFiles(view, records);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);

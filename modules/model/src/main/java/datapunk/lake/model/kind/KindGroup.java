@@ -46,47 +46,9 @@ public enum KindGroup {
     public static final String HELP = "places, health, photos, mail, chats, posts, appointments, contacts,"
             + " web, documents, devices, money, bookings";
 
-    /** The group of a kind. There is no default, because existing keys would read a new kind that nobody has placed. */
+    /** The group of a kind. */
     public static KindGroup of(ObservationKind kind) {
-        return switch (kind) {
-            case FIX, STAY, MOVE, PATH, ACTIVITY_SAMPLE, PLACE, MEMORY -> PLACES;
-            case MEDIA -> PHOTOS;
-            case MESSAGE -> MAIL;
-            case CHAT, CALL -> CHATS;
-            case POST -> POSTS;
-            case PAYMENT, PURCHASE -> MONEY;
-            case BOOKING -> BOOKINGS;
-            case EVENT, TASK -> APPOINTMENTS;
-            case CONTACT -> CONTACTS;
-            case WEB_VISIT, SEARCH, WATCH, APP_USE -> WEB;
-            case NOTE, DOCUMENT -> DOCUMENTS;
-            case DEVICE_STATE, INSTALL, ACCESS, BATTERY, TEMPERATURE -> DEVICES;
-            case WORKOUT,
-                    SLEEP,
-                    MEASURE,
-                    HEART_RATE,
-                    RESTING_HEART_RATE,
-                    HEART_RATE_VARIABILITY,
-                    CADENCE,
-                    STEPS,
-                    DISTANCE,
-                    FLOORS,
-                    ACTIVE_ENERGY,
-                    RESTING_ENERGY,
-                    TOTAL_ENERGY,
-                    SPEED,
-                    ALTITUDE,
-                    POWER,
-                    WEIGHT,
-                    HEIGHT,
-                    BODY_FAT,
-                    BODY_TEMPERATURE,
-                    BLOOD_OXYGEN,
-                    SYSTOLIC_PRESSURE,
-                    DIASTOLIC_PRESSURE,
-                    BLOOD_GLUCOSE,
-                    RESPIRATION -> HEALTH;
-        };
+        return RecordNoun.of(kind).group();
     }
 
     /** The groups of these kinds. */

@@ -149,7 +149,7 @@ public final class Ledgers {
                 status(row.getString(1)),
                 row.getBoolean(2),
                 millis(row.getOffsetDateTime(3)),
-                Optional.ofNullable(row.getOffsetDateTime(4)).map(Ledgers::millis),
+                readTime(row, 4),
                 Optional.ofNullable(row.getString(5)),
                 Optional.ofNullable(row.getUUID(20)),
                 KindSelection.decode(List.of(row.getArrayOfStrings(25))),
@@ -157,7 +157,13 @@ public final class Ledgers {
                 states(row.getJsonObject(29)),
                 texts(row.getJsonArray(24)),
                 lines,
-                Optional.ofNullable(row.getUUID(28)));
+                Optional.ofNullable(row.getUUID(28)),
+                Optional.ofNullable(row.getJsonObject(30))
+                        .map(gained -> new Ledger.Gain(numbers(gained), readTime(row, 31), readTime(row, 32))));
+    }
+
+    private static Optional<Long> readTime(Row row, int column) {
+        return Optional.ofNullable(row.getOffsetDateTime(column)).map(Ledgers::millis);
     }
 
     private static Map<String, Long> sizes(JsonObject json) {

@@ -3,6 +3,8 @@ package datapunk.lake.store.query;
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.RecordCounts;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.life.OverviewAnswer;
@@ -11,6 +13,8 @@ import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -70,18 +74,32 @@ final class SummaryAnswer {
             }
             out.writeEndArray();
         }
-        out.writeObjectFieldStart("features");
-        long albums = 0;
-        for (Row kind : snapshot.rows("kinds")) {
-            out.writeNumberField(kind.getString(0), kind.getLong(1));
-            albums += kind.getLong(2);
-        }
-        out.writeEndObject();
-        out.writeNumberField("albums", albums);
+        writeCounts(out, total);
         sources(out);
         out.writeNumberField("countries", OverviewAnswer.countCountries(snapshot, row.getInteger(3)));
         out.writeBooleanField("sample", row.getBoolean(4));
         out.writeBooleanField("located", total > 0 || row.getBoolean(5));
+    }
+
+    private void writeCounts(JsonGenerator out, long points) throws IOException {
+        Map<String, Long> stored = new TreeMap<>();
+        snapshot.rows("kinds").forEach(row -> stored.put(row.getString(0), row.getLong(1)));
+        Map<String, Long> features = new TreeMap<>(stored);
+        features.keySet().removeIf(code -> ObservationKind.of(code).isEmpty());
+        // A photo counts once with all its files, unless they are still being grouped.
+        long photos = stored.getOrDefault(RecordCounts.PHOTOS, 0L) + stored.getOrDefault(RecordCounts.AUDIO, 0L);
+        features.computeIfPresent(ObservationKind.MEDIA.code(), (_, files) -> photos > 0 ? photos : files);
+        writeNumbers(out, "features", features);
+        stored.put(ObservationKind.FIX.code(), points);
+        writeNumbers(out, "counts", RecordCounts.ofStored(stored, Set.of()).toCodes());
+    }
+
+    private static void writeNumbers(JsonGenerator out, String field, Map<String, Long> numbers) throws IOException {
+        out.writeObjectFieldStart(field);
+        for (var number : numbers.entrySet()) {
+            out.writeNumberField(number.getKey(), number.getValue());
+        }
+        out.writeEndObject();
     }
 
     private void sources(JsonGenerator out) throws IOException {

@@ -123,7 +123,8 @@ public final class Schema {
             "V108_pending_payments",
             "V109_kept_imports",
             "V110_kind_groups",
-            "V111_no_cell_day");
+            "V111_no_cell_day",
+            "V112_import_gains");
 
     private Schema() {}
 

@@ -65,6 +65,7 @@ import java.util.UUID;
 public final class StoreWriter implements AutoCloseable {
     private final WriteConnections writeConnections;
     private final ImportClaims claims;
+    private final ImportGains gains;
     private final TimelineConsumer timeline = new TimelineConsumer();
     private final PhotoConsumer photos = new PhotoConsumer();
     private final Consumers consumers;
@@ -89,6 +90,7 @@ public final class StoreWriter implements AutoCloseable {
     public StoreWriter(WriteConnections writeConnections, boolean hint, Places places) {
         this.writeConnections = writeConnections;
         this.claims = new ImportClaims(writeConnections);
+        this.gains = new ImportGains(writeConnections);
         this.consumers = new Consumers(
                 writeConnections,
                 this::log,
@@ -169,6 +171,7 @@ public final class StoreWriter implements AutoCloseable {
     /** Begins a content, or continues it. */
     public FileState open(OpenFile open) throws SQLException {
         long term = claims.term(open.id());
+        gains.begin(open.owner().shard(), open.id());
         return writeConnections.transaction(c -> new LedgerWriter(c).open(open, term));
     }
 
@@ -188,6 +191,7 @@ public final class StoreWriter implements AutoCloseable {
     public Appended append(FileGroup group) throws SQLException {
         long term = claims.term(group.id());
         int shard = group.owner().shard();
+        gains.begin(shard, group.id());
         return writeConnections.transaction(c -> {
             Locks.addition(c, shard);
             return new ChunkCommit(c, group.owner(), new LedgerWriter(c).run(shard, group.id(), term), hint)
@@ -211,6 +215,7 @@ public final class StoreWriter implements AutoCloseable {
         Optional<Change> derived = chosen.isPresent() ? updateIndex(new UpdateIndex(close.owner(), false)) : chosen;
         writeConnections.transaction(c -> {
             new LedgerWriter(c).close(close, term);
+            gains.end(c, close.owner().shard(), close.id());
             return Done.DONE;
         });
         claims.release(close.id());

@@ -8,12 +8,14 @@ import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.model.ElementNames;
 import datapunk.lake.model.kind.KindSelection;
+import datapunk.lake.model.kind.RecordCounts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -67,6 +69,10 @@ public final class LedgerJson {
         }
         ledger.connection().ifPresent(id -> json.put("connection", id.toString()));
         put(json, ledger.files().stream().map(FileLine::counts).reduce(Counts.ZERO, Counts::plus));
+        var counts = new RecordCounts();
+        ledger.files().forEach(line -> counts.add(count(line, ledger)));
+        json.put("counts", of(counts));
+        ledger.gain().ifPresent(gain -> json.put("gained", describeGain(gain, ledger)));
         if (ledger.status() == Ledger.Status.DONE) {
             ImportFindings.addTo(json, ledger.files());
         }
@@ -74,7 +80,7 @@ public final class LedgerJson {
         return json.put("files", new JsonArray(new AbstractList<JsonObject>() {
             @Override
             public JsonObject get(int index) {
-                return of(ledger.files().get(index));
+                return of(ledger.files().get(index), ledger);
             }
 
             @Override
@@ -93,7 +99,7 @@ public final class LedgerJson {
                 .put("rejected", counts.rejected());
     }
 
-    private static JsonObject of(FileLine line) {
+    private static JsonObject of(FileLine line, Ledger ledger) {
         var json = new JsonObject()
                 .put("path", line.path())
                 .put("format", line.format())
@@ -101,12 +107,10 @@ public final class LedgerJson {
         put(json, line.counts());
         var elements = new TreeMap<>(line.elements());
         elements.keySet().removeIf(ElementNames::isReserved);
-        Long repeated = elements.remove(Ledger.REPEATED_FIXES);
         return json.put("rejects", reasons(line.rejects()))
                 .put("elements", sorted(elements))
-                .put("repeatedFixes", repeated == null ? 0 : repeated)
                 .put("observations", sorted(line.observations()))
-                .put("placeRecords", countPlaceRecords(line))
+                .put("counts", of(count(line, ledger)))
                 .put("partial", line.partial())
                 .put("message", line.message().orElse(null))
                 .put("bytes", line.bytes())
@@ -116,14 +120,24 @@ public final class LedgerJson {
                 .put("options", new JsonObject(new TreeMap<String, Object>(line.options())));
     }
 
-    private static JsonObject countPlaceRecords(FileLine line) {
-        Map<String, Long> counts = new TreeMap<>();
-        line.elements().forEach((name, count) -> {
-            if (name.startsWith(ElementNames.PLACES)) {
-                counts.put(name.substring(ElementNames.PLACES.length()), count);
-            }
-        });
-        return sorted(counts);
+    private static RecordCounts count(FileLine line, Ledger ledger) {
+        boolean isAllRejected = line.counts().read() == line.counts().rejected();
+        return isAllRejected
+                ? new RecordCounts()
+                : RecordCounts.ofFile(line.format(), line.observations(), line.elements(), ledger.without());
+    }
+
+    private static JsonObject describeGain(Ledger.Gain gain, Ledger ledger) {
+        var json = JsonObject.of("counts", of(RecordCounts.ofStored(gain.stored(), ledger.without())));
+        gain.first()
+                .ifPresent(time -> json.put("first", Instant.ofEpochMilli(time).toString()));
+        gain.last()
+                .ifPresent(time -> json.put("last", Instant.ofEpochMilli(time).toString()));
+        return json;
+    }
+
+    static JsonObject of(RecordCounts counts) {
+        return new JsonObject(new LinkedHashMap<String, Object>(counts.toCodes()));
     }
 
     private static JsonArray fewer(Map<String, Ledger.Fewer> fewer) {

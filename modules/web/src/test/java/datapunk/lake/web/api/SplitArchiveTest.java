@@ -31,6 +31,7 @@ class SplitArchiveTest {
                 one.inputs(),
                 announced,
                 List.of(paths).stream().map(SplitArchiveTest::line).toList(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.AttachmentsText;
+import datapunk.lake.app.output.CountsText;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.kind.KindSelection;
@@ -76,21 +77,12 @@ public final class RemoveCommand implements Callable<Integer> {
     }
 
     private static void describe(JsonObject preview, Terminal out) {
-        JsonObject records = preview.getJsonObject("records");
+        JsonObject records = preview.getJsonObject("counts");
         long quarantined = preview.getLong("quarantined");
         if (!records.isEmpty() || quarantined > 0) {
             out.say("This removes:");
         }
-        for (String code : records.fieldNames()) {
-            String name = switch (code) {
-                case "fix" -> "points";
-                case "message" -> "emails";
-                case "chat" -> "chat messages";
-                case "event" -> "appointments";
-                default -> code.replace('_', ' ');
-            };
-            out.say("  " + name + ": " + TextFormat.number(records.getLong(code), "record"));
-        }
+        CountsText.list(records).forEach(text -> out.say("  " + text));
         preview.getJsonArray("placeFiles").forEach(path -> out.say("  the whole document " + path));
         if (quarantined > 0) {
             out.say("  " + TextFormat.number(quarantined, "quarantined message") + ", which may also have other data");

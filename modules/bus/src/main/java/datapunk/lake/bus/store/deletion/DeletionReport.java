@@ -2,11 +2,14 @@ package datapunk.lake.bus.store.deletion;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.json.JsonField;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.kind.RecordCounts;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a deletion did, or would do.
@@ -42,6 +45,18 @@ public record DeletionReport(
                 .map(file -> file.name().substring(file.name().lastIndexOf('/') + 1))
                 .distinct()
                 .toList();
+    }
+
+    /** The deleted records by noun. */
+    @JsonField
+    Map<String, Long> removedCounts() {
+        return RecordCounts.ofRemoval(removed, Set.of(ObservationKind.PLACE)).toCodes();
+    }
+
+    /** The records that lose their position, by noun. */
+    @JsonField
+    Map<String, Long> redactedCounts() {
+        return RecordCounts.ofRemoval(redacted, Set.of(ObservationKind.MEDIA)).toCodes();
     }
 
     /** What happens to a file. */
