@@ -141,6 +141,7 @@ export const purposes = {
   quarantine_pkey: 'Listet die abgelehnten Datensätze einer Datei.',
   reading_content: 'Erkennt eine bereits importierte Datei.',
   reading_deleted_periods: 'Findet die Dateien, die eine endgültige Löschung betrifft.',
+  reading_documents: 'Findet die Dokumente, die Schlüssel erst nach erneutem Einlesen erhalten.',
   reading_pkey: 'Findet das Ergebnis des Einlesens einer Datei.',
   rejected_message_journal: 'Listet die abgelehnten Live-Nachrichten eines Tages.',
   rejected_message_pkey: 'Findet eine abgelehnte Live-Nachricht.',

@@ -27,7 +27,7 @@ import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
-import datapunk.lake.ingest.reread.RereadableFinder;
+import datapunk.lake.ingest.reread.CorrectionVerticle;
 import datapunk.lake.ingest.source.FolderExpander;
 import datapunk.lake.model.ElementNames;
 import datapunk.lake.objects.bucket.Buckets;
@@ -47,22 +47,20 @@ final class ImportVerticle extends VerticleBase {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final long PROGRESS_MILLIS = 250;
     private static final long IDLE_PROGRESS_MILLIS = 1_000;
-    /** Term of the claim of the process that accepted the import. */
-    private static final long FIRST_TERM = 1;
 
     private final Bus bus;
     private final Buckets buckets;
     private final ImportJobs jobs;
     private final ImportResumer resumer;
-    private final RereadableFinder rereadable;
+    private final CorrectionVerticle corrections;
     private final Map<UUID, ImportProgress> lastPublished = new HashMap<>();
 
-    ImportVerticle(Bus bus, ImportJobs jobs, ImportResumer resumer, RereadableFinder rereadable, Buckets buckets) {
+    ImportVerticle(Bus bus, ImportJobs jobs, ImportResumer resumer, CorrectionVerticle corrections, Buckets buckets) {
         this.buckets = buckets;
         this.bus = bus;
         this.jobs = jobs;
         this.resumer = resumer;
-        this.rereadable = rereadable;
+        this.corrections = corrections;
     }
 
     @Override
@@ -75,13 +73,12 @@ final class ImportVerticle extends VerticleBase {
                 resume -> bus.ask(
                         StoreWriteApi.PAUSE_IMPORT,
                         new StoreWriteApi.RequestPause(resume.owner(), resume.id(), false)));
-        bus.answer(IngestApi.UNDO, this::undo);
+        bus.answer(IngestApi.UNDO, undo -> corrections.runFirst(undo.owner(), () -> undo(undo)));
         bus.answer(
                 IngestApi.PURGE,
                 account -> Future.succeededFuture(new PurgeApi.Remains(jobs.dropAll(account.owner()))));
-        bus.answer(IngestApi.REMOVE_KINDS, this::removeKinds);
-        bus.answer(IngestApi.REREAD, this::reread);
-        bus.answer(IngestApi.LIST_REREADABLE, question -> rereadable.find(question.owner()));
+        bus.answer(IngestApi.REMOVE_KINDS, remove -> corrections.runFirst(remove.owner(), () -> removeKinds(remove)));
+        bus.answer(IngestApi.REREAD, reread -> corrections.runFirst(reread.owner(), () -> reread(reread)));
         IdleBackoff database = IdleBackoff.on(bus);
         new AdaptiveTimer(vertx, PROGRESS_MILLIS, IDLE_PROGRESS_MILLIS, () -> !jobs.isIdle() || !database.isIdle())
                 .start(this::publishProgress);
@@ -138,7 +135,7 @@ final class ImportVerticle extends VerticleBase {
                     .exception());
         }
         return bus.ask(StoreWriteApi.OPEN_IMPORT, request).map(opened -> {
-            jobs.start(opened, FIRST_TERM, false);
+            jobs.startNew(opened);
             return new ImportStarted(opened.id());
         });
     }
@@ -151,7 +148,7 @@ final class ImportVerticle extends VerticleBase {
                 List.of(),
                 true,
                 Set.of(),
-                Optional.of(new Reread(reread.id(), reread.acceptFewer(), reread.with())),
+                Optional.of(new Reread(reread.id(), reread.acceptFewer(), reread.with(), Optional.empty())),
                 checked(reread.options()));
         if (reread.options().path().isEmpty()) {
             return open(request);

@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
  * @param clock tells which records lie in the future
  * @param maskSecrets whether passwords, tokens and card numbers are masked
  * @param keepOriginals whether the files of watched folders are copied by default
+ * @param corrects whether this process corrects earlier imports by itself
  */
 record IngestConfig(
         ImportLimits limits,
@@ -31,9 +32,9 @@ record IngestConfig(
         FormatReaders readers,
         Clock clock,
         boolean maskSecrets,
-        boolean keepOriginals) {
-    static IngestConfig standard(
-            FileStores stores, LongSupplier freeBytes, boolean maskSecrets, boolean keepOriginals) {
+        boolean keepOriginals,
+        boolean corrects) {
+    static IngestConfig standard(FileStores stores, LongSupplier freeBytes, IngestModule.Settings settings) {
         return new IngestConfig(
                 ImportLimits.ofThisProcess(),
                 RetryPolicy.DEFAULT,
@@ -42,7 +43,8 @@ record IngestConfig(
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),
                 Clock.systemUTC(),
-                maskSecrets,
-                keepOriginals);
+                settings.maskSecrets(),
+                settings.keepOriginals(),
+                settings.corrects());
     }
 }

@@ -19,6 +19,7 @@ import datapunk.lake.ingest.originals.OriginalsMover;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.pipeline.RecordStages;
 import datapunk.lake.ingest.pipeline.StageMetrics;
+import datapunk.lake.ingest.reread.CorrectionVerticle;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
@@ -77,7 +78,7 @@ public final class IngestModule implements LakeModule {
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown; must not block
      */
     public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes) {
-        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, new Settings(true, true));
+        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, new Settings(true, true, true));
     }
 
     /**
@@ -85,12 +86,13 @@ public final class IngestModule implements LakeModule {
      *
      * @param maskSecrets false to store passwords, tokens and card numbers as they are
      * @param keepOriginals whether the files of watched folders are copied by default
+     * @param corrects whether this process corrects earlier imports by itself; not one that runs for a single command
      */
-    public record Settings(boolean maskSecrets, boolean keepOriginals) {}
+    public record Settings(boolean maskSecrets, boolean keepOriginals, boolean corrects) {}
 
     /** The same with uploads and buckets. */
     public IngestModule(Vertx vertx, Bus bus, FileStores stores, LongSupplier freeBytes, Settings settings) {
-        this(vertx, bus, IngestConfig.standard(stores, freeBytes, settings.maskSecrets(), settings.keepOriginals()));
+        this(vertx, bus, IngestConfig.standard(stores, freeBytes, settings));
     }
 
     /** A module with other limits and intervals, for tests. */
@@ -161,20 +163,23 @@ public final class IngestModule implements LakeModule {
         var resumer = new ImportResumer(context, jobs, config.pollInterval());
         var rereadable =
                 new RereadableFinder(bus, config.readers(), SecretFilter.version(config.maskSecrets()), source);
+        var corrections =
+                new CorrectionVerticle(bus, rereadable, jobs, source, config.pollInterval(), config.corrects());
         return deploy(new GatherVerticle(bus, new BatchGatherer()))
                 .compose(_ -> deploy(new EnrichVerticle(bus, new Enricher(localityOfCell, CELL_CACHE_BITS))))
                 .compose(_ -> deploy(new TransformVerticle(bus, new Transformer(config.maskSecrets()))))
                 .compose(_ -> deploy(new SecretVerticle(bus, config.maskSecrets())))
                 .compose(_ -> deploy(new ValidateVerticle(bus, validator)))
                 .compose(_ -> deploy(new ImportVerticle(
-                        bus, jobs, resumer, rereadable, config.stores().buckets())))
+                        bus, jobs, resumer, corrections, config.stores().buckets())))
+                .compose(_ -> deploy(corrections))
                 .compose(_ -> deploy(new StatementVerticle(bus, source, walkFunction)))
                 .compose(_ -> deploy(new FolderVerticle(
                         bus, config.readers(), config.stores(), FOLDERS_INTERVAL, config.keepOriginals())))
                 .compose(_ -> deploy(new LiveVerticle(
                         bus,
                         () -> new MessageStages(config.clock(), localityOfCell, liveMetrics, config.maskSecrets()))))
-                .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs)));
+                .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs, corrections)));
     }
 
     private Future<String> deploy(Deployable verticle) {
@@ -193,12 +198,14 @@ public final class IngestModule implements LakeModule {
         return stopped;
     }
 
-    private void report(ImportJobs jobs) {
+    private void report(ImportJobs jobs, CorrectionVerticle corrections) {
         Optional<String> problem = jobs.waitingFor()
                 .map(what -> "An import is waiting: " + what + ". It will resume automatically.")
                 .or(() -> mover.problem().map(why -> "Uploaded files cannot be stored. " + why));
         int remaining = mover.remaining();
+        int outdated = corrections.countRemaining();
         String ready = "Ready to import."
+                + (outdated == 0 ? "" : " Earlier imports still to re-read: " + outdated + ".")
                 + (remaining == 0 ? "" : " Uploaded files still to move to lake.originals.url: " + remaining + ".");
         bus.ask(
                 MonitorApi.REPORT,

@@ -83,7 +83,8 @@ abstract class ImportTestCase {
                 FormatReaders.standard(),
                 Clock.systemUTC(),
                 true,
-                true);
+                true,
+                false);
         return new IngestModule(
                 itsVertx, itsBus, config, walk, () -> cell -> new Locality("", "", "", "", "", "town" + cell % 7));
     }

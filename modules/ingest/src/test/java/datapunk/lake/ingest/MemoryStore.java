@@ -16,6 +16,7 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.bus.store.removal.MarkApi;
+import datapunk.lake.bus.store.repair.RepairApi;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,9 @@ final class MemoryStore {
 
     void answer(Bus bus) {
         bus.answer(RereadApi.LIST_STATEMENTS, _ -> Future.succeededFuture(new RereadApi.StatementReadings(List.of())));
+        bus.answer(
+                RepairApi.READ_BACKLOG,
+                _ -> Future.succeededFuture(new RepairApi.Backlog(false, false, false, false, Optional.empty())));
         bus.answer(RereadApi.FIND_FOLDER, folder -> Future.succeededFuture(new RereadApi.FolderId(folder.id())));
         bus.answer(StoreWriteApi.OPEN_IMPORT, o -> {
             open.put(o.id(), o);
@@ -98,7 +102,8 @@ final class MemoryStore {
                             List.of(),
                             List.of(),
                             Optional.empty(),
-                            Optional.empty());
+                            Optional.empty(),
+                            false);
                 }));
         bus.answer(
                 OriginalsApi.LIST_RELEASED, _ -> Future.succeededFuture(new OriginalsApi.ReleasedOriginals(List.of())));

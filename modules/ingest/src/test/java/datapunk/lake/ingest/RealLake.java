@@ -93,6 +93,13 @@ final class RealLake implements AutoCloseable {
         return new RealLake(database, config(limits, readers, Clock.systemUTC(), true), new FileWalker(readers)::walk);
     }
 
+    /** A lake that corrects earlier imports by itself, and commits after every 400 lines. */
+    static RealLake correcting(TestDatabase database, FormatReaders readers, WalkFunction walkFunction)
+            throws Exception {
+        var limits = new ImportLimits(100, 4, 400, 5000, 1);
+        return new RealLake(database, config(limits, readers, Clock.systemUTC(), true, true), walkFunction);
+    }
+
     /** A lake with other limits. */
     RealLake(TestDatabase database, ImportLimits limits, WalkFunction walkFunction) throws Exception {
         this(database, config(limits, FormatReaders.standard(), Clock.systemUTC(), true), walkFunction);
@@ -116,16 +123,22 @@ final class RealLake implements AutoCloseable {
     }
 
     private static IngestConfig config(ImportLimits limits, FormatReaders readers, Clock clock, boolean mask) {
+        return config(limits, readers, clock, mask, false);
+    }
+
+    private static IngestConfig config(
+            ImportLimits limits, FormatReaders readers, Clock clock, boolean mask, boolean corrects) {
         return new IngestConfig(
                 limits,
                 RetryPolicy.DEFAULT,
                 FileStores.temporary(TEMPORARY_FILES),
                 () -> Long.MAX_VALUE,
-                Duration.ofMillis(400),
+                Duration.ofMillis(corrects ? 50 : 400),
                 readers,
                 clock,
                 mask,
-                true);
+                true,
+                corrects);
     }
 
     <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) throws Exception {

@@ -10076,6 +10076,7 @@ components:
         seconds: {type: number}
         message: {type: [string, 'null']}
         replaces: {type: [string, 'null'], format: uuid, description: The earlier import whose files this one re-read.}
+        automatic: {type: boolean, description: Whether it is a re-read that the lake has started by itself.}
         connection: {type: string, format: uuid, description: 'The connection that fetched the files, if one did.'}
         without:
           type: array
@@ -10208,19 +10209,26 @@ components:
               after: {type: integer}
     Rereadable:
       type: object
-      required: [files, imports]
+      required: [files, imports, finished, unconfirmed, keysWait]
       properties:
         files: {type: integer, description: Number of files that may yield more data.}
+        finished: {type: integer, description: Number of imports that this version has re-read by itself.}
+        unconfirmed:
+          type: array
+          items: {type: string, format: uuid}
+          description: The imports for which a newer reader has found fewer records. `acceptFewer` confirms that result.
+        keysWait: {type: boolean, description: Whether API keys get `data-being-corrected`.}
         imports:
           type: array
           items:
             type: object
-            required: [id, paths, available, missing]
+            required: [id, paths, available, missing, automatic]
             properties:
               id: {type: string, format: uuid}
               paths: {type: array, items: {type: string}}
               available: {type: boolean, description: Whether all original files are still available.}
               missing: {type: array, items: {type: string}, description: Names of the missing original files.}
+              automatic: {type: boolean, description: 'Whether the lake is re-reading it by itself, or is going to.'}
     Rejects:
       type: object
       required: [rejects, total]
@@ -10408,6 +10416,7 @@ components:
         recordsPerSecond: {type: number}
         etaSeconds: {type: number, description: -1 if unknown.}
         connection: {type: string, format: uuid, description: 'The connection that fetched the files, if one did.'}
+        automatic: {type: boolean, description: Whether it is a re-read that the lake has started by itself.}
         waitingFor:
           type: [string, 'null']
           description: What the import is waiting for, such as "the disk is full; about 2.1 GB more is needed".

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.kind.KindGroup;
@@ -72,6 +74,7 @@ class KeyVerticleTest {
                 KeyApi.USE,
                 request -> Future.succeededFuture(Optional.ofNullable(keys.get(request.hash()))
                         .orElseThrow(Fault.user("api-key-unknown", "Unknown.")::exception)));
+        rig.bus.answer(IngestApi.REQUIRE_CORRECTED, _ -> Future.succeededFuture(Done.DONE));
         return rig;
     }
 

@@ -101,7 +101,8 @@ class LiveVerticleTest {
                 new StageCounts(5, 5, 4, 4, 4, 3, 2),
                 new Ledger.Counts(3, 3, 0, 0, 0),
                 Optional.of("the database"),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     @Test

@@ -277,7 +277,8 @@ public final class WebRig implements AutoCloseable {
                 List.of(),
                 List.of(line),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** An answer in JSON. */

@@ -125,6 +125,20 @@ class ExportedAreasIT {
     }
 
     @Test
+    void aRereadAddsAZoneOnlyIfTheEarlierReleaseHadLeftItOut() throws IOException {
+        String id = new JsonObject(uploadZone("{'name':'Clinic','lon':12.37,'lat':51.34,'radius':300,'enabled':true}"))
+                .getString("id");
+        String own = " where shard_key = " + lake.readAccountId();
+        lake.database().execute("delete from privacy_zone" + own);
+        for (int masking : List.of(4, 3)) {
+            assertEquals(List.of(), listZones());
+            lake.database().execute("update reading set reader_version = 0, masking = " + masking + own);
+            id = lake.awaitEnd(lake.client.reread(id, false, List.of())).getString("id");
+        }
+        assertEquals(List.of("Clinic 300 true false"), listZones());
+    }
+
+    @Test
     void theHomeInAReleasedExportIsAddedButNeverTurnedOff() throws IOException {
         String home = "{'name':'','lon':13.4,'lat':52.5,'radius':800,'enabled':true}";
         uploadZone(home);

@@ -32,6 +32,10 @@ public record PendingWork(TestDatabase database, int account, Function<String, J
         if (!backlog.isEmpty()) {
             return backlog;
         }
+        JsonObject outdated = get.apply("/api/imports/rereadable");
+        if (outdated.getBoolean("keysWait") || outdated.encode().contains("\"automatic\":true")) {
+            return "re-reads " + outdated;
+        }
         if (get.apply("/api/mail/labels").getBoolean("indexing")) {
             return "mail";
         }

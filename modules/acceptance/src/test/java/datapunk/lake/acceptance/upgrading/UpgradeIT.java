@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.acceptance.support.DatabaseContent;
+import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MemberLake;
@@ -31,13 +32,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +55,7 @@ class UpgradeIT {
     private static final int OLD_MIGRATIONS = 3;
     private static final Path RELEASES = Path.of("src/test/resources/releases");
     private static final String LINK_EXPIRY = "2200-01-01T00:00:00Z";
+    private static final Map<String, List<String>> FRESH_RECORDS = new HashMap<>();
     private static final List<String> QUESTIONS = List.of(
             "/api/summary",
             "/api/days",
@@ -155,18 +161,38 @@ class UpgradeIT {
         return answers;
     }
 
+    @BeforeAll
+    static void importTheRecordedFiles(@TempDir Path data) {
+        FRESH_RECORDS.putAll(FreshImport.ofEachRelease(data));
+    }
+
+    /** Puts the files that a recording has imported by path where its database says that they are, unchanged since. */
+    private void provideImportedFiles() throws IOException {
+        Path input = Files.createDirectory(folder.resolve("input"));
+        try (Stream<Path> files = Files.list(FreshImport.INPUT)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(Files.copy(file, input.resolve(file.getFileName())), FileTime.fromMillis(0));
+            }
+        }
+        old.execute("update import set given = regexp_replace(given::text, '/tmp/[^/]+/input', '" + input
+                + "', 'g')::jsonb");
+    }
+
     /** Unlike a restore, a start in place backs up the release's schema before it migrates. */
     @ParameterizedTest
-    @ValueSource(strings = {"cc5c1bc4", "0fbe4160", "16f13d96", "bcda5528"})
-    void aReleaseIsUpgradedInPlace(String name) throws Exception {
+    @ValueSource(strings = {"f157523d", "cc5c1bc4", "0fbe4160", "16f13d96", "bcda5528"})
+    void aReleaseIsUpgradedInPlaceAndThenHasWhatAFreshImportGives(String name) throws Exception {
         var release = new RecordedRelease(RELEASES.resolve(name));
         Backup recorded = listBackups(release.folder().resolve("backup")).getFirst();
-        old.execute("drop schema public cascade");
+        if (!name.equals("f157523d")) { // The later dumps create the schema.
+            old.execute("drop schema public cascade");
+        }
         Path restore = PostgresClient.find(recorded.manifest().postgres()).bin().resolve("pg_restore");
         String dump = recorded.location() + "/database";
         assertTrue(run(restore.toString(), "--no-owner", "--exit-on-error", "--dbname=" + old.url(), dump));
         Path data = Files.createDirectory(folder.resolve(name));
         assertTrue(run("cp", "-R", release.folder() + "/backup/originals", data + "/uploads"));
+        provideImportedFiles();
         if (release.hasExport()) {
             // A link lasts a year at most, by the database's clock.
             old.execute("update share_link set expires = '" + LINK_EXPIRY + "'");
@@ -174,12 +200,13 @@ class UpgradeIT {
 
         try (var lake = LakeUnderTest.over(old, data)) {
             assertEquals(Schema.MIGRATIONS.size(), migrations());
+            lake.settle();
+            assertEquals(0, lake.client.rereadable().getInteger("files"));
+            assertEquals(FRESH_RECORDS.get(name), FreshImport.listRecords(old));
             assertEquals(
                     recorded.manifest().contents().fixes(),
                     lake.client.summary().getLong("fixes"));
-            String upload = lake.client.imports().getJsonObject(0).getString("id");
-            JsonObject reread = LakeUnderTest.awaitEnd(lake.client, lake.client.reread(upload, false, List.of()));
-            assertEquals("done", reread.getString("status"), reread::encodePrettily);
+            assertTrue(new LakeHttp(lake).text("/api/places").contains("Guest house"), "the edit is kept");
             if (release.hasExport()) {
                 URI url = URI.create(lake.url());
                 var view = new JsonObject(Files.readString(release.folder().resolve("shared.json")))

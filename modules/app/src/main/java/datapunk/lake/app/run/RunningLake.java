@@ -98,7 +98,7 @@ public final class RunningLake implements AutoCloseable {
             Optional<String> certified =
                     config.edge().tls().map(Certificate::new).flatMap(Certificate::hostName);
             LakeRestore.settle(config.data());
-            Optional<FolderLock> first = startMode == StartMode.FIRST
+            Optional<FolderLock> first = startMode == StartMode.FIRST || startMode == StartMode.TEMPORARY
                     ? Optional.of(FolderLock.acquire(config.data()))
                     : FolderLock.tryAcquire(config.data());
             first.ifPresent(closeables::push);
@@ -123,7 +123,7 @@ public final class RunningLake implements AutoCloseable {
             var web = new WebModule(
                     vertx, bus, webConfig, edge, config.storage().objects().originals());
             CacheConfig cache = cache(config, backends, steps);
-            var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
+            var modules = new ArrayList<>(modules(config, startMode, backends, cache, vertx, bus, web));
             var monitors = new MonitoringModules(vertx, bus, config, backends.databaseUrl());
             modules.addFirst(monitors.monitor(telemetry));
             var shards = new ShardsModule(vertx, bus, config.edge().shardTrust(), version, storage(config));
@@ -184,7 +184,13 @@ public final class RunningLake implements AutoCloseable {
     }
 
     private static List<LakeModule> modules(
-            LakeConfig config, Backends backends, CacheConfig cache, Vertx vertx, Bus bus, WebModule web) {
+            LakeConfig config,
+            StartMode startMode,
+            Backends backends,
+            CacheConfig cache,
+            Vertx vertx,
+            Bus bus,
+            WebModule web) {
         ObjectsConfig objects = config.storage().objects();
         FileStores stores = LakeBackups.stores(config);
         // Without Redis, PostgreSQL notifies the other processes of this lake of commits.
@@ -203,7 +209,8 @@ public final class RunningLake implements AutoCloseable {
                         bus,
                         stores,
                         backends::freeBytes,
-                        new IngestModule.Settings(config.maskSecrets(), config.keepOriginals())),
+                        new IngestModule.Settings(
+                                config.maskSecrets(), config.keepOriginals(), startMode != StartMode.TEMPORARY)),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new ImmichModule(vertx, bus, backends.databaseUrl(), stores.temporary()),
                 new ConnectionsModule(

@@ -62,6 +62,13 @@ public final class IngestApi {
     public static final Call<ListRereadable, RereadableImports> LIST_REREADABLE =
             new Call<>("ingest.imports.rereadable", Duration.ofSeconds(30));
 
+    /**
+     * Fails with {@code data-being-corrected} while an account holds something that today's rules mask or delete.
+     * Whatever passes records to others asks first.
+     */
+    public static final Call<RequireCorrected, Done> REQUIRE_CORRECTED =
+            new Call<>("ingest.account.corrected", Duration.ofSeconds(30));
+
     /** Finds the secrets in texts that are about to be displayed. Finds none if masking is turned off. */
     public static final Call<FindSecrets, FoundSecrets> FIND_SECRETS =
             new Call<>("ingest.secrets.find", Duration.ofSeconds(30));
@@ -205,10 +212,22 @@ public final class IngestApi {
     /** Asks what can be read better now. */
     public record ListRereadable(Owner owner) implements BusMessage {}
 
-    /** The imports with files that can be read better now. */
-    public record RereadableImports(List<RereadableImport> imports) implements BusMessage {
+    /** Asks whether an account's records may be passed on. */
+    public record RequireCorrected(Owner owner) implements BusMessage {}
+
+    /**
+     * The imports with files that can be read better now.
+     *
+     * @param finished how many imports this version has re-read by itself
+     * @param unconfirmed the imports for which a newer reader has found fewer records
+     * @param keysWait see {@link #REQUIRE_CORRECTED}
+     */
+    public record RereadableImports(
+            List<RereadableImport> imports, int finished, List<UUID> unconfirmed, boolean keysWait)
+            implements BusMessage {
         public RereadableImports {
             imports = List.copyOf(imports);
+            unconfirmed = List.copyOf(unconfirmed);
         }
     }
 
@@ -217,8 +236,9 @@ public final class IngestApi {
      *
      * @param paths these files, as shown to people
      * @param missing names of those of its files that are not where they were
+     * @param automatic whether the lake is re-reading it by itself, or is going to
      */
-    public record RereadableImport(UUID id, List<String> paths, List<String> missing) {
+    public record RereadableImport(UUID id, List<String> paths, List<String> missing, boolean automatic) {
         public RereadableImport {
             paths = List.copyOf(paths);
             missing = List.copyOf(missing);
@@ -246,6 +266,7 @@ public final class IngestApi {
      * @param stages records that have passed each stage
      * @param counts what became of the records committed so far
      * @param waitingFor what it waits for while its status is waiting, such as "the database"
+     * @param automatic whether it is a re-read that the lake has started by itself
      */
     public record ImportProgress(
             @JsonField(hidden = true) Owner owner,
@@ -260,7 +281,8 @@ public final class IngestApi {
             StageCounts stages,
             @JsonField(inline = true) Ledger.Counts counts,
             Optional<String> waitingFor,
-            @JsonField(omitEmpty = true) Optional<UUID> connection)
+            @JsonField(omitEmpty = true) Optional<UUID> connection,
+            boolean automatic)
             implements BusMessage {}
 
     /** Records that have passed each stage. */

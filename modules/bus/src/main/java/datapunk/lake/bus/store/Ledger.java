@@ -26,6 +26,7 @@ import java.util.UUID;
  * @param files one line per content
  * @param connection the connection that fetched its files
  * @param gain empty until it has ended, and if the release that started it did not count this
+ * @param automatic whether it is a re-read that the lake has started by itself
  */
 public record Ledger(
         UUID id,
@@ -41,7 +42,8 @@ public record Ledger(
         List<String> announced,
         List<FileLine> files,
         Optional<UUID> connection,
-        Optional<Gain> gain)
+        Optional<Gain> gain,
+        boolean automatic)
         implements BusMessage {
 
     public Ledger {

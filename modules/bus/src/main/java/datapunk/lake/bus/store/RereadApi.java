@@ -10,6 +10,10 @@ import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 
 /** Calls of {@code store} about reading files again. Only {@code ingest} uses them. */
@@ -23,6 +27,15 @@ public final class RereadApi {
     /** Remembers that no current reader can read these contents either. */
     public static final Call<ConfirmUnread, Done> CONFIRM_UNREAD = new Call<>("store.readings.confirm", SHORT);
 
+    /** Notes that more files are missing than at the last attempt, so that their return leads to another one. */
+    public static final Call<NoteMissing, Done> NOTE_MISSING = new Call<>("store.reread.missing", SHORT);
+
+    /** Cancels an automatic re-read so that it is tried again. */
+    public static final Call<StoreApi.ReadImport, Done> POSTPONE = new Call<>("store.reread.postpone", SHORT);
+
+    /** Whether a re-read replaces an import by a release that left out the privacy zones and geofences of an export. */
+    public static final Call<StoreApi.ReadImport, AreasLacking> LACKS_AREAS = new Call<>("store.reread.areas", SHORT);
+
     /** The ID under which the same files of a folder were read before. */
     public static final Call<FindFolder, FolderId> FIND_FOLDER = new Call<>("store.readings.folder", SHORT);
 
@@ -34,6 +47,25 @@ public final class RereadApi {
     public static final Call<StoreApi.ReadImport, ImportInputs> LIST_INPUTS = new Call<>("store.import.inputs", SHORT);
 
     private RereadApi() {}
+
+    /**
+     * A re-read that the lake starts by itself. It makes one for each import, and another only for other versions or
+     * when files have returned.
+     *
+     * @param versions names the versions of the readers and of the rules
+     * @param skipped the names of the files that it leaves alone; empty for one that is resumed
+     */
+    public record Attempt(String versions, Set<String> skipped) {
+        public Attempt {
+            skipped = Set.copyOf(skipped);
+        }
+    }
+
+    /** See {@link #LACKS_AREAS}. */
+    public record AreasLacking(boolean value) implements BusMessage {}
+
+    /** So many files of an import are missing. */
+    public record NoteMissing(Owner owner, UUID id, int files) implements BusMessage {}
 
     /** Asks for the readings of an account's tables. */
     public record ListStatements(Owner owner) implements BusMessage {}
@@ -76,15 +108,22 @@ public final class RereadApi {
     /**
      * Asks what can be read better now.
      *
+     * @param only the import that is meant; empty for all
      * @param readers the current readers
      * @param all version of all readers together, which grows with each of them
      * @param rules version of the rules by which records are rejected
      * @param masking see {@link ReadSettings#masking}
      */
-    public record ListOutdated(Owner owner, List<ReaderVersion> readers, int all, int rules, int masking)
+    public record ListOutdated(
+            Owner owner, Optional<UUID> only, List<ReaderVersion> readers, int all, int rules, int masking)
             implements BusMessage {
         public ListOutdated {
             readers = List.copyOf(readers);
+        }
+
+        /** See {@link Attempt#versions}. */
+        public String formatVersions() {
+            return all + "/" + rules + "/" + masking;
         }
     }
 
@@ -92,14 +131,51 @@ public final class RereadApi {
      * What may be read better now.
      *
      * @param readings in the order of their imports
-     * @param inputs the files of these imports
+     * @param imports these imports
+     * @param finished how many imports the lake has re-read by itself with these versions
+     * @param unconfirmed the imports for which a newer reader has found fewer records
      */
-    public record OutdatedReadings(List<OutdatedReading> readings, Map<UUID, List<InputPath>> inputs)
+    public record OutdatedReadings(
+            List<OutdatedReading> readings, Map<UUID, OutdatedImport> imports, int finished, List<UUID> unconfirmed)
             implements BusMessage {
         public OutdatedReadings {
             readings = List.copyOf(readings);
-            inputs = Map.copyOf(inputs);
+            imports = Map.copyOf(imports);
+            unconfirmed = List.copyOf(unconfirmed);
         }
+    }
+
+    /**
+     * An import with outdated readings.
+     *
+     * @param inputs its files, without those that the user has dropped
+     * @param changed the paths of those that are known to have other content now
+     * @param ended when it ended, in UTC milliseconds; empty if it has not, or if the user has cancelled it
+     * @param skipped how many files the attempt with these versions has left alone; empty if there was none
+     * @param hasFailed whether that attempt has failed
+     * @param isRereading whether that attempt is unfinished
+     */
+    public record OutdatedImport(
+            List<InputPath> inputs,
+            Set<String> changed,
+            OptionalLong ended,
+            OptionalInt skipped,
+            boolean hasFailed,
+            boolean isRereading) {
+        public OutdatedImport {
+            inputs = List.copyOf(inputs);
+            changed = Set.copyOf(changed);
+        }
+    }
+
+    /** Why a reading is outdated. */
+    public enum Cause {
+        /** A reader or the rules for rejecting records have changed. */
+        READER,
+        /** Only the masking has, and is stricter now. */
+        STRICTER_MASKING,
+        /** Only the masking has, and reading it again would reveal something. */
+        LOOSER_MASKING
     }
 
     /**
@@ -108,7 +184,7 @@ public final class RereadApi {
      * @param path as shown to people
      * @param head how it begins, as ISO 8859-1 text, when no reader could read it; else empty
      */
-    public record OutdatedReading(UUID importId, String path, UUID reading, String head) {}
+    public record OutdatedReading(UUID importId, String path, UUID reading, String head, Cause cause) {}
 
     /** Says that no reader can read these contents. @param all version of all readers together */
     public record ConfirmUnread(Owner owner, int all, List<UUID> readings) implements BusMessage {

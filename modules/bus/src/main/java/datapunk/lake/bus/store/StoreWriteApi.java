@@ -133,6 +133,11 @@ public final class StoreWriteApi {
             without = Set.copyOf(without);
         }
 
+        /** Whether it is a re-read that the lake has started by itself. */
+        public boolean isAutomatic() {
+            return reread.flatMap(Reread::automatic).isPresent();
+        }
+
         /** An import that names no connection. */
         public OpenImport(
                 Owner owner,
@@ -217,8 +222,10 @@ public final class StoreWriteApi {
      * @param replaced the earlier import, whose place the new one takes
      * @param acceptFewer whether a reading may take the place of one that states more
      * @param with kinds that the earlier import left out and this one does not
+     * @param automatic set if the lake starts it by itself
      */
-    public record Reread(UUID replaced, boolean acceptFewer, Set<SelectableKind> with) {
+    public record Reread(
+            UUID replaced, boolean acceptFewer, Set<SelectableKind> with, Optional<RereadApi.Attempt> automatic) {
         public Reread {
             with = Set.copyOf(with);
         }

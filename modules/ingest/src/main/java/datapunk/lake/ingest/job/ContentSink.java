@@ -3,6 +3,8 @@ package datapunk.lake.ingest.job;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.RereadApi;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
@@ -259,9 +261,14 @@ final class ContentSink implements Sink {
         }
     }
 
+    private boolean lacksAreas() {
+        var reread = new StoreApi.ReadImport(origin.owner(), origin.importId());
+        return retrier.ask(() -> bus.ask(RereadApi.LACKS_AREAS, reread)).value();
+    }
+
     @Override
     public void addAreas(List<String> lines) {
-        if (isReread) { // The user may have deleted some since.
+        if (isReread && !lacksAreas()) { // The user may have deleted some since.
             assumed("Re-reading does not add privacy zones or geofences. To add them, undo the import and repeat it.");
             return;
         }

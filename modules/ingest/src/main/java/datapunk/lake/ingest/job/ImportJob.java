@@ -140,7 +140,8 @@ final class ImportJob {
                 stageProgress.counts(),
                 committer.counts(),
                 waitingFor(),
-                request.connection());
+                request.connection(),
+                request.isAutomatic());
     }
 
     /** What it waits for, if it does. */
@@ -181,8 +182,9 @@ final class ImportJob {
     }
 
     private void importFiles(List<ContentInfo> documents) {
-        try (var guard = new CrashGuard(
-                context.crashes(), request.id(), request.reread().isPresent(), ImportJob::isInterruption)) {
+        // Only the user may ask for another try of an item that has crashed the server.
+        boolean retries = request.reread().isPresent() && !request.isAutomatic();
+        try (var guard = new CrashGuard(context.crashes(), request.id(), retries, ImportJob::isInterruption)) {
             for (InputPath input : request.inputs()) {
                 cancellation.throwIfRequested();
                 noteFile(input.name());

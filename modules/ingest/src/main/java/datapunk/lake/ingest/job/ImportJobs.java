@@ -26,6 +26,9 @@ public final class ImportJobs {
      */
     public static final int MAX_PER_ACCOUNT = 500;
 
+    /** Term of the claim of the process that accepted the import. */
+    private static final long FIRST_TERM = 1;
+
     private static final long POLL_MILLIS = 200;
     private final ImportContext context;
     private final ImportQueue queue;
@@ -56,18 +59,19 @@ public final class ImportJobs {
         }
     }
 
+    /** Starts an import that this process has just opened. */
+    public void startNew(OpenImport request) {
+        start(request, FIRST_TERM, false, false);
+    }
+
     /**
      * Starts an import that this process has claimed.
      *
      * @param term term of the claim
      * @param resumed whether it was started before
+     * @param isLastAttempt whether the import is abandoned if the process dies again
      * @return false when it is running already; then nothing is done
      */
-    public boolean start(OpenImport request, long term, boolean resumed) {
-        return start(request, term, resumed, false);
-    }
-
-    /** The same. @param isLastAttempt whether the import is abandoned if the process dies again */
     boolean start(OpenImport request, long term, boolean resumed, boolean isLastAttempt) {
         if (closed || running.containsKey(request.id())) {
             return false;
@@ -96,6 +100,12 @@ public final class ImportJobs {
     /** Whether an import is queued, running or just ending in this process. */
     public boolean contains(UUID id) {
         return running.containsKey(id);
+    }
+
+    /** Whether an import is in this process, and has neither ended nor been suspended. */
+    public boolean isUnsettled(UUID id) {
+        RunningJob entry = running.get(id);
+        return entry != null && !entry.job().isSettled();
     }
 
     /** The imports that run in this process, and those that have ended in it since the last call. */

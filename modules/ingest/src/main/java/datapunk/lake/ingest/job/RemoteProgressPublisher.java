@@ -77,6 +77,7 @@ final class RemoteProgressPublisher {
                 stages,
                 counts,
                 Optional.empty(),
-                ledger.connection());
+                ledger.connection(),
+                ledger.automatic());
     }
 }

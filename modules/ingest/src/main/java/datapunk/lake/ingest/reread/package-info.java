@@ -1,4 +1,4 @@
-/** Finds files that the readers of today may understand better than those that have read them. */
+/** Finds what today's readers and rules would store differently, and corrects it in the background. */
 @NullMarked
 package datapunk.lake.ingest.reread;
 

@@ -4,12 +4,15 @@ import datapunk.lake.bus.ingest.IngestApi.TextRange;
 import datapunk.lake.bus.ingest.IngestApi.TitledText;
 import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.hash.Sha256;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes secrets out of everything that reaches the lake; whoever needs one finds it by the position in the own file. Keys
@@ -17,7 +20,7 @@ import java.util.List;
  * that differ in nothing but a token say the same.
  */
 public final class SecretFilter {
-    /** Raised when the rules change, so that the lake offers to read files again. */
+    /** Raised when the rules change, so that the lake masks what it has stored and reads the files again. */
     private static final int VERSION = 5;
 
     private final boolean enabled;
@@ -93,24 +96,40 @@ public final class SecretFilter {
         if (!enabled) {
             return r;
         }
-        Texts texts = r.texts();
+        Texts texts = without(r.texts());
+        String attributes = counted(r.attributes(), SecretMask.json(r.attributes()));
+        return texts.equals(r.texts()) && attributes.equals(r.attributes())
+                ? r
+                : new ItemRecord(
+                        r.feed(), r.kind(), r.span(), r.shape(), r.key(), texts, attributes, r.parent(), r.position());
+    }
+
+    /** A stored item without its secrets, unless it has none. */
+    public static Optional<Item> maskStored(Item item) {
+        Texts texts = new SecretFilter(true).without(item.texts());
+        String attributes = SecretMask.json(item.attributes());
+        if (texts.equals(item.texts()) && attributes.equals(item.attributes())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Item(
+                item.id(),
+                new Sha256().add(item.payload() + " masked").id(),
+                item.feed(),
+                item.kind(),
+                item.span(),
+                item.shape(),
+                texts,
+                attributes,
+                item.parent(),
+                item.position()));
+    }
+
+    private Texts without(Texts texts) {
         String title = text(texts.title());
         String body = counted(texts.body(), SecretMask.body(texts.title(), texts.body()));
         List<String> links = texts(texts.links());
-        String attributes = counted(r.attributes(), SecretMask.json(r.attributes()));
         boolean same = title.equals(texts.title()) && body.equals(texts.body()) && links.equals(texts.links());
-        return same && attributes.equals(r.attributes())
-                ? r
-                : new ItemRecord(
-                        r.feed(),
-                        r.kind(),
-                        r.span(),
-                        r.shape(),
-                        r.key(),
-                        new Texts(title, body, texts.people(), links, texts.media()),
-                        attributes,
-                        r.parent(),
-                        r.position());
+        return same ? texts : new Texts(title, body, texts.people(), links, texts.media());
     }
 
     /** The same for a position. */

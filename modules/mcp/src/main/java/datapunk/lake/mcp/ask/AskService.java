@@ -7,6 +7,7 @@ import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.connections.LlmApi;
 import datapunk.lake.bus.connections.LlmApi.LlmAccess;
 import datapunk.lake.bus.connections.LlmApi.LlmServer;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.model.Owner;
@@ -53,6 +54,8 @@ public final class AskService {
     public CompletionStage<JsonObject> ask(AskRequest request, RequestScope parent, AskListener listener) {
         return start(request.owner(), parent, scope -> {
             LlmAccess access = authorise(request.owner());
+            bus.ask(IngestApi.REQUIRE_CORRECTED, new IngestApi.RequireCorrected(request.owner()))
+                    .await();
             listener.onAccepted();
             Set<KindGroup> allowed = Set.copyOf(access.kinds());
             var steps =

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 
 /** One account's data in the store. Calls block, so they must not run on an event loop. */
@@ -77,6 +78,12 @@ public record Feed(Bus bus, Owner owner) {
 
     List<FeedApi.Presence> track() {
         return bus.ask(FeedApi.TRACK, new FeedApi.ReadTrack(owner)).await().presences();
+    }
+
+    Set<UUID> listUnreadDocuments() {
+        return bus.ask(FeedApi.UNREAD_DOCUMENTS, new FeedApi.ListUnread(owner))
+                .await()
+                .items();
     }
 
     FeedApi.ChatFiles listChatFiles() {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
@@ -105,6 +106,11 @@ public final class IndexSnapshot implements Closeable {
     /** The files of chats, as the database has them now. */
     public FeedApi.ChatFiles listChatFiles() {
         return account.feed().listChatFiles();
+    }
+
+    /** The documents that may turn out to be of another kind, as the database has them now. */
+    public Set<UUID> listUnreadDocuments() {
+        return account.feed().listUnreadDocuments();
     }
 
     /** The contacts and the links between people, as the database has them now. */

@@ -15,15 +15,17 @@ import java.util.UUID;
  *
  * @param kinds a mask of {@link Kinds}
  * @param fileKinds the same for the kinds of the files
+ * @param withheld the documents whose kind is unknown until they have been re-read
  */
-record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> files) {
+record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> files, Set<UUID> withheld) {
     static ReadableRecords load(Set<KindGroup> allowed, IndexSnapshot snapshot) {
         long kinds = Kinds.of(allowed);
-        Map<UUID, String> files = Long.bitCount(kinds) == Kinds.COUNT
-                ? Map.of()
-                : snapshot.listChatFiles().kinds();
+        boolean hasAll = Long.bitCount(kinds) == Kinds.COUNT;
+        Map<UUID, String> files = hasAll ? Map.of() : snapshot.listChatFiles().kinds();
+        Set<UUID> withheld =
+                hasAll || !allowed.contains(KindGroup.DOCUMENTS) ? Set.of() : snapshot.listUnreadDocuments();
         long fileKinds = files.values().stream().distinct().mapToLong(Kinds::of).reduce(0, (a, b) -> a | b);
-        return new ReadableRecords(kinds, allowed.contains(KindGroup.CHATS), fileKinds, files.keySet());
+        return new ReadableRecords(kinds, allowed.contains(KindGroup.CHATS), fileKinds, files.keySet(), withheld);
     }
 
     /** The kinds of which any record may be readable. */
@@ -32,6 +34,9 @@ record ReadableRecords(long kinds, boolean hasChats, long fileKinds, Set<UUID> f
     }
 
     boolean contains(Columns document) throws IOException {
+        if (!withheld.isEmpty() && withheld.contains(document.key().id())) {
+            return false;
+        }
         long kind = 1L << document.kind();
         return ((fileKinds & kind) != 0 && files.contains(document.key().id())) ? hasChats : (kinds & kind) != 0;
     }

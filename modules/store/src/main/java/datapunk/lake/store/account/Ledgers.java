@@ -159,7 +159,8 @@ public final class Ledgers {
                 lines,
                 Optional.ofNullable(row.getUUID(28)),
                 Optional.ofNullable(row.getJsonObject(30))
-                        .map(gained -> new Ledger.Gain(numbers(gained), readTime(row, 31), readTime(row, 32))));
+                        .map(gained -> new Ledger.Gain(numbers(gained), readTime(row, 31), readTime(row, 32))),
+                row.getBoolean("automatic"));
     }
 
     private static Optional<Long> readTime(Row row, int column) {

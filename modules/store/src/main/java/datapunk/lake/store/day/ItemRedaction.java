@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -25,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Replaces the items of one stream that have a deleted position or quotation by the same items without it, for every
- * reading that reported them. Runs within a transaction that holds the stream's lock.
+ * Replaces the items of one stream that have a secret, or a deleted position or quotation, by the same items without it,
+ * for every reading that reported them. Runs within a transaction that holds the stream's lock.
  */
 public final class ItemRedaction {
     private static final int FETCH_SIZE = 100;
@@ -125,18 +126,21 @@ public final class ItemRedaction {
     }
 
     private Item item(ResultSet row, Feed feed) throws SQLException {
-        long start = row.getLong(3);
         return new Item(
                 row.getObject(1, UUID.class),
                 row.getObject(2, UUID.class),
                 feed,
                 stream.kind(),
-                row.getObject(4) == null ? Span.at(start) : Span.between(start, row.getLong(4)),
+                new Span(instant(row, 3), instant(row, 4)),
                 Optional.ofNullable(row.getBytes(5)).map(Shape::ofEwkb),
                 new Texts(row.getString(6), row.getString(7), texts(row, 8), texts(row, 9), texts(row, 10)),
                 row.getString(11),
                 Optional.ofNullable(row.getObject(12, UUID.class)),
                 0);
+    }
+
+    private static OptionalLong instant(ResultSet row, int column) throws SQLException {
+        return row.getObject(column) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(column));
     }
 
     private static List<String> texts(ResultSet row, int column) throws SQLException {

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.feed.FeedApi.ChangedDay;
 import datapunk.lake.bus.store.feed.FeedApi.Presence;
 import datapunk.lake.bus.store.feed.FeedApi.Watermark;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.UnreadDocuments;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.Future;
@@ -36,6 +37,7 @@ public final class FeedVerticle extends VerticleBase {
         bus.answer(FeedApi.HEAD, this::head);
         bus.answer(FeedApi.CHANGES, this::changes);
         bus.answer(FeedApi.CHAT_FILES, this::listChatFiles);
+        bus.answer(FeedApi.UNREAD_DOCUMENTS, this::listUnread);
         bus.answer(FeedApi.PLACE_COUNTS, this::countPlaces);
         bus.answer(FeedApi.DEMAND, _ -> Future.succeededFuture(new FeedApi.Demand(throttle.isAsked())));
         bus.answer(FeedApi.DAYS, items::ofDays);
@@ -97,6 +99,15 @@ public final class FeedVerticle extends VerticleBase {
                         request.owner().shard())
                 .map(files -> new FeedApi.ChatFiles(files.stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first))));
+    }
+
+    private Future<FeedApi.Unread> listUnread(FeedApi.ListUnread request) {
+        return queries.list(
+                        "unread_documents",
+                        row -> row.getUUID(0),
+                        request.owner().shard(),
+                        UnreadDocuments.KNOWN_SINCE)
+                .map(items -> new FeedApi.Unread(Set.copyOf(items)));
     }
 
     private Future<FeedApi.PlaceCounts> countPlaces(FeedApi.CountPlaces request) {

@@ -124,7 +124,8 @@ public final class Schema {
             "V109_kept_imports",
             "V110_kind_groups",
             "V111_no_cell_day",
-            "V112_import_gains");
+            "V112_import_gains",
+            "V113_automatic_rereads");
 
     private Schema() {}
 

@@ -83,11 +83,7 @@ final class Deletion {
                 shard,
                 correction);
         statements.update("deletion_contents", time.start(), time.end(), shard, correction);
-        var deleted = new DeletedTimes(List.of(time));
-        new RejectedExcerpts(connection, shard, List.of(time)).clear(Optional.empty());
-        change.builder().erase();
-        deleted.clearMessages(connection, shard);
-        change.events().forgetTime(time.start(), time.end());
+        clearTraces();
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
         ZoneId zone = report.zone().orElse(ZoneOffset.UTC);
         statements.update(
@@ -98,6 +94,23 @@ final class Deletion {
                 LocalDate.ofInstant(Instant.ofEpochMilli(time.start()), zone).toString(),
                 LocalDate.ofInstant(Instant.ofEpochMilli(time.end() - 1), zone).toString());
         return new Outcome(report, change.log());
+    }
+
+    /**
+     * Deletes what older rules have left of the period. Uploads and edits stay, because the user sees no preview and may
+     * have made the edits since. The caller has locked deletions.
+     */
+    Optional<Change> repeat() throws SQLException {
+        apply(new DeletionApi.Options(DeletionApi.OriginalsPolicy.KEEP, time.zone()));
+        clearTraces();
+        return change.log();
+    }
+
+    private void clearTraces() throws SQLException {
+        new RejectedExcerpts(connection, shard, List.of(time)).clear(Optional.empty());
+        change.builder().erase();
+        new DeletedTimes(List.of(time)).clearMessages(connection, shard);
+        change.events().forgetTime(time.start(), time.end());
     }
 
     /** Deletes and rolls the transaction back, so that a preview cannot differ from the deletion. */

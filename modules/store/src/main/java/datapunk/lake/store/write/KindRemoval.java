@@ -136,7 +136,7 @@ final class KindRemoval {
     /** The imports that are meant; nothing may be writing to them. */
     private List<UUID> imports() throws SQLException {
         List<UUID> imports = new ArrayList<>();
-        statements.query("kinds_imports", shard, asked.id(), asked.id()).forEach(row -> {
+        statements.query("kinds_imports", shard, asked.id()).forEach(row -> {
             if (row.getBoolean(2)) {
                 throw Fault.user(
                                 "import-running",

@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.RereadApi.Attempt;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
@@ -44,6 +45,9 @@ final class LedgerWriter {
             "The files of this import were removed when you deleted a period, or replaced by newer versions. Import them"
                     + " again.";
 
+    private static final Fault RUNNING =
+            Fault.user("import-running", "These files are being imported. Wait for that import to finish.");
+
     private final Connection connection;
     private final Statements statements;
 
@@ -76,14 +80,17 @@ final class LedgerWriter {
                 open.options().path(),
                 open.connection(),
                 open.owner().shard(),
-                open.reread().map(Reread::replaced));
+                open.reread().map(Reread::replaced),
+                open.isAutomatic(),
+                open.reread().flatMap(Reread::automatic).map(Attempt::versions));
         if (!open.inputs().stream().allMatch(InputPath::kept)) {
             statements.update("import_in_place", open.owner().shard(), open.id());
         }
         return open;
     }
 
-    private OpenImport withInputs(OpenImport open, Reread reread) throws SQLException {
+    private OpenImport withInputs(OpenImport open, Reread asked) throws SQLException {
+        Reread reread = chooseEarlier(open.owner().shard(), asked);
         try (var s = statements.prepare("import_reread", open.owner().shard(), reread.replaced());
                 var found = s.executeQuery()) {
             if (!found.next()) {
@@ -92,10 +99,12 @@ final class LedgerWriter {
             }
             String status = found.getString(4);
             if (found.getBoolean(5) || Set.of("queued", "running", "waiting").contains(status)) {
-                throw Fault.user("import-running", "These files are being imported. Wait for that import to finish.")
-                        .exception();
+                throw RUNNING.exception();
             }
-            List<InputPath> inputs = StoredJson.inputs(found.getString(2));
+            Set<String> skipped = reread.automatic().map(Attempt::skipped).orElse(Set.of());
+            List<InputPath> inputs = StoredJson.inputs(found.getString(2)).stream()
+                    .filter(input -> !skipped.contains(input.name()))
+                    .toList();
             if (inputs.isEmpty() || status.equals("undone") || status.equals("replaced")) {
                 throw Fault.user("originals-missing", found.getBoolean("dropped") ? DROPPED : NO_ORIGINALS)
                         .exception();
@@ -110,10 +119,27 @@ final class LedgerWriter {
                     inputs,
                     found.getBoolean(3),
                     without,
-                    open.reread(),
+                    Optional.of(reread),
                     inherits ? options(found, 7) : open.options(),
                     Optional.ofNullable(found.getObject("connection", UUID.class)));
         }
+    }
+
+    /** The lake records its own attempt. The user may name an import whose place such an attempt has taken. */
+    private Reread chooseEarlier(int shard, Reread asked) throws SQLException {
+        UUID id = asked.replaced();
+        if (asked.automatic().isEmpty()) {
+            List<UUID> latest = statements.queryList("import_latest", UUID.class, shard, shard, id, id);
+            return new Reread(
+                    latest.isEmpty() ? id : latest.getFirst(), asked.acceptFewer(), asked.with(), Optional.empty());
+        }
+        Attempt attempt = asked.automatic().get();
+        if (statements.update(
+                        "attempt_begin", attempt.versions(), attempt.skipped().size(), shard, id)
+                == 0) {
+            throw RUNNING.exception();
+        }
+        return asked;
     }
 
     /** The read options in a column and their path in the next one. */
@@ -129,6 +155,8 @@ final class LedgerWriter {
         statements.query("import_unfinished").forEach(row -> {
             var id = row.getObject(2, UUID.class);
             boolean acceptFewer = row.getBoolean(7);
+            Optional<Attempt> attempt =
+                    Optional.ofNullable(row.getString("attempt")).map(versions -> new Attempt(versions, Set.of()));
             var request = new OpenImport(
                     new Owner(row.getInt(1)),
                     id,
@@ -137,7 +165,7 @@ final class LedgerWriter {
                     row.getBoolean(5),
                     KindCodes.of(row.getArray(12)),
                     Optional.ofNullable(row.getObject(6, UUID.class))
-                            .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
+                            .map(replaced -> new Reread(replaced, acceptFewer, Set.of(), attempt)),
                     options(row, 13),
                     Optional.ofNullable(row.getObject("connection", UUID.class)));
             boolean here = places.reaches(row.getString(8));
@@ -285,6 +313,7 @@ final class LedgerWriter {
             new QuarantineEraser(connection, shard).clearExcerpts();
             new AffectedFiles(connection, shard).ofImport(close.id(), periods);
             statements.returnsRow("chat_files_record", shard, close.id());
+            statements.update("links_unshare_chat_files", shard, close.id(), shard);
         }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());

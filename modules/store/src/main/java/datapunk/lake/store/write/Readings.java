@@ -1,19 +1,12 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.RereadApi.ListOutdated;
-import datapunk.lake.bus.store.RereadApi.OutdatedReading;
-import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
-import datapunk.lake.bus.store.RereadApi.StatementReading;
-import datapunk.lake.bus.store.RereadApi.StatementReadings;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
-import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.bus.store.group.KnownContents;
-import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.CopyReader;
@@ -35,21 +28,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The readings of contents, within the caller's transaction. */
 final class Readings {
-    /** Kinds in which an earlier version may have masked ordinary text. */
-    private static final Set<ObservationKind> TEXT_KINDS = Stream.concat(
-                    ObservationKind.ENTRIES.stream(),
-                    Stream.of(
-                            ObservationKind.CONTACT,
-                            ObservationKind.DOCUMENT,
-                            ObservationKind.MEMORY,
-                            ObservationKind.PLACE))
-            .collect(Collectors.toUnmodifiableSet());
-
     private final Connection connection;
     private final Statements statements;
     private final int shard;
@@ -242,52 +223,6 @@ final class Readings {
                 StoredJson.options(options),
                 open.settings().masking(),
                 open.settings().oldestCorrect());
-    }
-
-    /** Contents that the current readers may understand better. */
-    OutdatedReadings outdated(ListOutdated asked) throws SQLException {
-        List<OutdatedReading> found = new ArrayList<>();
-        Object[] formats = asked.readers().stream().map(ReaderVersion::format).toArray();
-        Object[] versions = asked.readers().stream().map(ReaderVersion::reader).toArray();
-        statements
-                .query(
-                        "outdated",
-                        connection.createArrayOf("text", formats),
-                        connection.createArrayOf("int", versions),
-                        asked.all(),
-                        asked.rules(),
-                        asked.masking(),
-                        KindCodes.of(TEXT_KINDS),
-                        shard)
-                .forEach(row -> {
-                    byte[] head = row.getBytes(4);
-                    found.add(new OutdatedReading(
-                            row.getObject(1, UUID.class),
-                            row.getString(2),
-                            row.getObject(3, UUID.class),
-                            head == null ? "" : new String(head, StandardCharsets.ISO_8859_1)));
-                });
-        return new OutdatedReadings(
-                found, inputs(found.stream().map(OutdatedReading::importId).collect(Collectors.toSet())));
-    }
-
-    /** The readings of tables as bank statements, the newest first. */
-    StatementReadings listStatements() throws SQLException {
-        List<StatementReading> found = new ArrayList<>();
-        statements
-                .query("statement_readings", shard)
-                .forEach(row -> found.add(new StatementReading(
-                        row.getObject(1, UUID.class), row.getString(2), StoredJson.options(row.getString(3)))));
-        return new StatementReadings(found);
-    }
-
-    /** The files of imports. */
-    Map<UUID, List<InputPath>> inputs(Set<UUID> imports) throws SQLException {
-        Map<UUID, List<InputPath>> inputs = new HashMap<>();
-        statements
-                .query("outdated_inputs", shard, statements.uuids(imports))
-                .forEach(row -> inputs.put(row.getObject(1, UUID.class), StoredJson.inputs(row.getString(2))));
-        return inputs;
     }
 
     /** Remembers that a newer reading stated less than this one, which stays. */

@@ -18,6 +18,7 @@ import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.CopiesApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
+import datapunk.lake.bus.store.repair.RepairApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.PlayKind;
@@ -101,11 +102,8 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(ExportApi.IMPORT_CORRECTIONS, this::importCorrections);
         answerDeletions(writer.deletions());
         answerFolders(writer.folders());
-        answerRead(RereadApi.LIST_OUTDATED, writer::outdated);
-        answerRead(RereadApi.LIST_STATEMENTS, writer::listStatements);
-        answerRead(RereadApi.LIST_INPUTS, writer::listInputs);
-        answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
-        answer(RereadApi.FIND_FOLDER, writer::findFolder);
+        answerRereads(writer.rereads());
+        answerRepairs(writer.repairs());
         answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,
@@ -120,6 +118,29 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(_ -> removing(remove.owner(), () -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
+    }
+
+    private void answerRereads(Rereads rereads) {
+        answerRead(RereadApi.LIST_OUTDATED, rereads::listOutdated);
+        answerRead(RereadApi.LIST_STATEMENTS, rereads::listStatements);
+        answerRead(RereadApi.LIST_INPUTS, rereads::listInputs);
+        answerRead(RereadApi.LACKS_AREAS, rereads::lacksAreas);
+        answer(RereadApi.CONFIRM_UNREAD, rereads::confirm);
+        answer(RereadApi.FIND_FOLDER, rereads::findFolder);
+        answer(RereadApi.NOTE_MISSING, rereads::noteMissing);
+        answer(RereadApi.POSTPONE, rereads::postpone);
+    }
+
+    private void answerRepairs(Repairs repairs) {
+        answerRead(RepairApi.READ_BACKLOG, repairs::readBacklog);
+        bus.answer(
+                RepairApi.REPLAY,
+                asked -> removing(asked.owner(), () -> repairs.replay(asked.owner()))
+                        .compose(step -> afterPublishing(step.change(), step.response())));
+        bus.answer(
+                RepairApi.MASK,
+                asked -> threads.writeInBackground(() -> repairs.mask(asked))
+                        .compose(step -> afterPublishing(step.change(), step.response())));
     }
 
     private void answerFolders(WatchedFolders folders) {

@@ -3,12 +3,6 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
-import datapunk.lake.bus.store.RereadApi;
-import datapunk.lake.bus.store.RereadApi.ConfirmUnread;
-import datapunk.lake.bus.store.RereadApi.FindFolder;
-import datapunk.lake.bus.store.RereadApi.FolderId;
-import datapunk.lake.bus.store.RereadApi.ListOutdated;
-import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
@@ -321,6 +315,16 @@ public final class StoreWriter implements AutoCloseable {
         return new Corrected(ids, Optional.of(gone.report()), last.or(gone::change));
     }
 
+    /** The calls about re-reading. */
+    Rereads rereads() {
+        return new Rereads(writeConnections);
+    }
+
+    /** The calls that apply today's rules to what is stored. */
+    Repairs repairs() {
+        return new Repairs(writeConnections, this, hint);
+    }
+
     /** The queries about deletions. */
     Deletion.Queries deletions() {
         return new Deletion.Queries(writeConnections);
@@ -384,50 +388,6 @@ public final class StoreWriter implements AutoCloseable {
         Optional<Change> later = updateIndex(new UpdateIndex(remove.owner(), true));
         writeConnections.transaction(UnusedLocalities::delete);
         return new KindsGone(new KindsRemoved(outcome.removed(), outcome.imports()), later.or(outcome::change));
-    }
-
-    /** Contents that the current readers may understand better. */
-    public OutdatedReadings outdated(ListOutdated asked) throws SQLException {
-        return writeConnections.read(c -> new Readings(c, asked.owner().shard()).outdated(asked));
-    }
-
-    /** See {@link RereadApi#LIST_STATEMENTS}. */
-    public RereadApi.StatementReadings listStatements(RereadApi.ListStatements asked) throws SQLException {
-        return writeConnections.read(c -> new Readings(c, asked.owner().shard()).listStatements());
-    }
-
-    /** See {@link RereadApi#LIST_INPUTS}. */
-    public RereadApi.ImportInputs listInputs(StoreApi.ReadImport asked) throws SQLException {
-        return new RereadApi.ImportInputs(writeConnections
-                .read(c -> new Readings(c, asked.owner().shard()).inputs(Set.of(asked.id())))
-                .getOrDefault(asked.id(), List.of()));
-    }
-
-    /** See {@link RereadApi#FIND_FOLDER}. */
-    public FolderId findFolder(FindFolder folder) throws SQLException {
-        long listing = folder.id().getMostSignificantBits();
-        List<UUID> earlier = writeConnections.read(c -> new Statements(c, StoreWriter.class)
-                .queryList(
-                        "folder_content",
-                        UUID.class,
-                        folder.owner().shard(),
-                        folder.importId(),
-                        new UUID(listing, 0),
-                        new UUID(listing, -1),
-                        folder.line(),
-                        folder.file(),
-                        folder.changed()));
-        return new FolderId(earlier.isEmpty() ? folder.id() : earlier.getFirst());
-    }
-
-    /** Remembers that no current reader can read these contents. */
-    public Done confirm(ConfirmUnread unread) throws SQLException {
-        return writeConnections.transaction(c -> {
-            var statements = new Statements(c, StoreWriter.class);
-            statements.update(
-                    "reading_confirm", unread.all(), unread.owner().shard(), statements.uuids(unread.readings()));
-            return Done.DONE;
-        });
     }
 
     /** Releases the claims of this process on the imports of a deleted account. */

@@ -5,9 +5,12 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -33,15 +36,17 @@ final class UndoImport {
 
     /** Undoes the import within the caller's transaction. */
     Outcome run() throws SQLException {
-        if (status().equals("undone")) {
+        Map<UUID, String> family = lockFamily();
+        if ("undone".equals(family.get(undo.id()))) {
             long now = statements.queryLong("generation_read", shard);
             return new Outcome(0, Optional.of(Change.everything(undo.owner(), now)));
         }
-        statements.returnsRow("undo_lock_readings", shard, undo.id());
+        Array ids = statements.uuids(family.keySet());
+        statements.returnsRow("undo_lock_readings", shard, ids);
         var removal = new ReadingRemoval(connection, shard, change);
-        long removed = removal.remove(readings());
-        statements.update("undo_close", shard, undo.id());
-        statements.update("undo_copies", shard, undo.id());
+        long removed = removal.remove(Set.copyOf(statements.queryList("undo_readings", UUID.class, shard, ids, ids)));
+        statements.update("undo_close", shard, ids);
+        statements.update("undo_copies", shard, ids);
         statements.update("undo_sample_geofences", shard, undo.id());
         removal.chooseVersions();
         if (!change.builder().hasChanges()) {
@@ -51,26 +56,22 @@ final class UndoImport {
         return new Outcome(removed, change.log());
     }
 
-    private String status() throws SQLException {
-        try (var s = statements.prepare("undo_lock", shard, undo.id());
-                var found = s.executeQuery()) {
-            if (!found.next()) {
-                throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
-                        .exception();
-            }
-            String status = found.getString(1);
-            if (status.equals("running") || status.equals("queued") || status.equals("waiting")) {
-                throw Fault.user(
-                                "import-running",
-                                "This import is still running. Cancel it or wait for it to finish, then undo it.")
-                        .exception();
-            }
-            return status;
+    /** Locks the import, those that it has replaced and the lake's own re-reads of them, and returns their statuses. */
+    private Map<UUID, String> lockFamily() throws SQLException {
+        Map<UUID, String> family = new HashMap<>();
+        statements
+                .query("undo_lock", shard, shard, undo.id())
+                .forEach(row -> family.put(row.getObject(1, UUID.class), row.getString(2)));
+        if (family.isEmpty()) {
+            throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
+                    .exception();
         }
-    }
-
-    /** The readings that no other import holds. */
-    private Set<UUID> readings() throws SQLException {
-        return new HashSet<>(statements.queryList("undo_readings", UUID.class, shard, undo.id()));
+        if (!Collections.disjoint(family.values(), Set.of("running", "queued", "waiting"))) {
+            throw Fault.user(
+                            "import-running",
+                            "This import is still running. Cancel it or wait for it to finish, then undo it.")
+                    .exception();
+        }
+        return family;
     }
 }

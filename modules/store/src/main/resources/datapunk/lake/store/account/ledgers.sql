@@ -25,7 +25,8 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
                 select coalesce(jsonb_object_agg(g ->> 'from', 'kept'), '{}')
                 from jsonb_path_query(i.given, '$[*] ? (exists(@.from))') g
                 where original_key(g) <> all (i.dropped)) end,
-       case when f.is_first is not false then i.gained end, i.gained_first, i.gained_last
+       case when f.is_first is not false then i.gained end, i.gained_first, i.gained_last,
+       i.automatic
 from (
     select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
     from import

@@ -1,8 +1,10 @@
 -- The import that has read the files of another one again takes its place, if it holds all that the other one holds.
+-- So it does for the lake's earlier attempts.
 with replaced as (
     update import a set status = 'replaced'
     from import b
-    where b.shard_key = ? and b.id = ? and a.shard_key = b.shard_key and a.id = b.replaces
+    where b.shard_key = ? and b.id = ? and a.shard_key = b.shard_key
+      and (a.id = b.replaces or a.automatic and a.replaces = b.replaces and a.id <> b.id and b.status = 'done')
       and a.status in ('done', 'failed', 'cancelled')
       and not exists (
           select from import_file l

@@ -7,7 +7,7 @@ select i.shard_key, i.id, i.sample, i.given, i.keep, i.replaces, i.accept_fewer,
                  where f.shard_key = i.shard_key and f.import_id = i.id and f.status = 'running'
                    and i.current_file is not null and starts_with(f.path, i.current_file || '!/')
                  order by f.ordinal desc limit 1), i.current_file),
-       i.connection
+       i.connection, case when i.automatic then i.attempt end as attempt
 from import i
 cross join lateral (
     select coalesce(sum(checkpoint), 0) + count(*) as progress

@@ -1,15 +1,9 @@
--- Nothing of an undone import stays but its times, also not of those whose place it had taken. The paths of uploaded
--- originals stay until these are deleted.
-with recursive taken as (
-    select shard_key, id, replaces from import where shard_key = ? and id = ?
-    union all
-    select i.shard_key, i.id, i.replaces from import i join taken t on t.shard_key = i.shard_key and t.replaces = i.id
-    where i.status = 'replaced'
-), undone as (
+-- Nothing of an undone import stays but its times. The paths of uploaded originals stay until these are deleted.
+with undone as (
     update import i
     set status = 'undone', message = null, dropped = '{}', in_place = '{}',
         given = jsonb_path_query_array(i.given, '$[*] ? (@.kept == true)')
-    from taken t where i.shard_key = t.shard_key and i.id = t.id
+    where shard_key = ? and id = any (?)
     returning i.shard_key, i.id
 ), restated as (
     -- Files that an undone import had read again, and that others still hold: their lines now speak of that reading.

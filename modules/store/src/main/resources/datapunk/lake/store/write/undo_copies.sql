@@ -2,7 +2,7 @@
 -- Only a source that was found at its path has a time.
 update media_source s set origin = 'path', key = ''
 from import undone cross join jsonb_path_query(undone.given, '$[*] ? (exists(@.from))') copied
-where undone.shard_key = ? and undone.id = ?
+where undone.shard_key = ? and undone.id = any (?)
   and s.shard_key = undone.shard_key and s.key = original_key(copied) and s.key <> '' and s.origin = 'upload' and s.modified <> 0
   and not exists (
       select from import i cross join jsonb_array_elements(i.given) g

@@ -59,6 +59,7 @@ public final class LedgerJson {
                 .put("seconds", (end - ledger.started()) / 1000.0)
                 .put("message", ledger.message().orElse(null))
                 .put("replaces", ledger.replaces().map(UUID::toString).orElse(null))
+                .put("automatic", ledger.automatic())
                 .put("without", new JsonArray(KindSelection.listNames(ledger.without())))
                 .put("originals", originals(ledger.originals()));
         if (!ledger.inputs().isEmpty()) {

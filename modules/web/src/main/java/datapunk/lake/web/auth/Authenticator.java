@@ -3,6 +3,7 @@ package datapunk.lake.web.auth;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
@@ -125,10 +126,15 @@ public final class Authenticator {
         }
     }
 
-    /** The caller with this read-only API key. It is looked up every time, so that revoking it takes effect at once. */
+    /**
+     * The caller with this read-only API key. It is looked up every time, so that revoking it takes effect at once. Fault
+     * {@code data-being-corrected} while it could read what today's rules mask or delete.
+     */
     Future<Caller> authenticateKey(String secret) {
         return bus.ask(KeyApi.USE, new KeyApi.UseKey(Token.of(secret).hex()))
-                .map(key -> new Caller(key.account(), false, Optional.empty(), Optional.of(key)));
+                .map(key -> new Caller(key.account(), false, Optional.empty(), Optional.of(key)))
+                .compose(caller -> bus.ask(IngestApi.REQUIRE_CORRECTED, new IngestApi.RequireCorrected(caller.owner()))
+                        .map(caller));
     }
 
     /**

@@ -32,7 +32,8 @@ class SplitArchiveTest {
                 announced,
                 List.of(paths).stream().map(SplitArchiveTest::line).toList(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private static Ledger.FileLine line(String path) {

@@ -134,7 +134,7 @@ public final class ImportCommand implements Callable<Integer> {
         RootFolderCheck.checkStart(config);
         Logs.toFiles(config, StartMode.FIRST);
         out.say("No lake is running. Starting one for this import.");
-        try (var lake = RunningLake.start(config, Version.text(), new StepPrinter(out::say));
+        try (var lake = RunningLake.start(config, StartMode.TEMPORARY, Version.text(), new StepPrinter(out::say));
                 var shutdownHook = new ShutdownHook(lake::close)) {
             lake.token().ifPresent(token -> out.say("  Your access token, shown only this once: " + token));
             RunningProcess runningProcess = lake.process();

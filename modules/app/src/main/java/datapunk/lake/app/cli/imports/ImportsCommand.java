@@ -11,6 +11,7 @@ import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,11 +97,10 @@ public final class ImportsCommand implements Callable<Integer> {
             out.say("Originals kept: " + TextFormat.number(originals.getLong("files"), "file") + ", "
                     + TextFormat.bytes(originals.getLong("bytes")));
         }
-        int files = rereadable.getInteger("files");
-        if (files > 0) {
+        List<String> rereads = RereadLines.describe(rereadable);
+        if (!rereads.isEmpty()) {
             out.say("");
-            out.say(TextFormat.number(files, "file") + " may yield more data if re-read: "
-                    + CommandName.with("reread --all"));
+            rereads.forEach(out::say);
         }
     }
 

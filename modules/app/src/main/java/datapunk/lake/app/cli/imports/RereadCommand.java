@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "reread",
         description = {
             "Re-read the files of an import with the current readers.",
+            "After an update, the lake does this by itself.",
             "The new import replaces the earlier one. It continues in the background if you exit."
         })
 public final class RereadCommand implements Callable<Integer> {
@@ -42,7 +43,7 @@ public final class RereadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private @Nullable String id;
 
-    @Option(names = "--all", description = "Re-read every import whose files may now yield more data.")
+    @Option(names = "--all", description = "Re-read every outdated import now, also those that the lake leaves to you.")
     private boolean all;
 
     @Option(

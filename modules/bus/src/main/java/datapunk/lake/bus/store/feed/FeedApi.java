@@ -44,6 +44,9 @@ public final class FeedApi {
     /** Returns the items that keys read as chats: those that came only with a chat export, except for photos. */
     public static final Call<ReadChatFiles, ChatFiles> CHAT_FILES = new Call<>("store.feed.chatfiles", DEADLINE);
 
+    /** The documents that a re-read may turn into another kind; see {@code UnreadDocuments} in {@code model}. */
+    public static final Call<ListUnread, Unread> UNREAD_DOCUMENTS = new Call<>("store.feed.unread", DEADLINE);
+
     /** Counts the items that belong to places although their kinds do not. */
     public static final Call<CountPlaces, PlaceCounts> PLACE_COUNTS = new Call<>("store.feed.placecounts", DEADLINE);
 
@@ -76,6 +79,16 @@ public final class FeedApi {
     public record ChatFiles(Map<UUID, String> kinds) implements BusMessage {
         public ChatFiles {
             kinds = Map.copyOf(kinds);
+        }
+    }
+
+    /** Requests an account's documents of unknown kind. */
+    public record ListUnread(Owner owner) implements BusMessage {}
+
+    /** The IDs of their items. */
+    public record Unread(Set<UUID> items) implements BusMessage {
+        public Unread {
+            items = Set.copyOf(items);
         }
     }
 

@@ -1,0 +1,246 @@
+package datapunk.lake.ingest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.ingest.IngestApi.RereadableImport;
+import datapunk.lake.bus.ingest.IngestApi.RereadableImports;
+import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.Ledger.Status;
+import datapunk.lake.formats.FileWalker;
+import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** After a start, the lake corrects what older readers and rules have stored, without being asked. */
+@Tag("integrity")
+class CorrectionIT {
+    private static final int LINES = 600;
+    /** After the first commit of a diary. */
+    private static final int STALLING_LINE = 550;
+
+    private static final String SECRET = "Tr0ub4dor-3";
+
+    private final TestDatabase database = RealLake.newDatabase();
+    private final CountDownLatch stalled = new CountDownLatch(1);
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final Path folder;
+
+    CorrectionIT(@TempDir Path folder) {
+        this.folder = folder;
+        database.execute("insert into account (shard_key, name) values (" + RealLake.OWNER.shard() + ", 'owner')");
+    }
+
+    private Path writeDiary(String name, long seed) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, DiaryReader.diary(seed, LINES));
+    }
+
+    private RealLake start(FormatReaders readers) throws Exception {
+        return RealLake.correcting(database, readers, new FileWalker(readers)::walk);
+    }
+
+    /** Starts version 2, and waits until its first re-read is held up halfway. */
+    private RealLake startAndStall() throws Exception {
+        var reader = new StallingReader(DiaryReader.readers(2).all().getFirst(), STALLING_LINE, stalled, released);
+        RealLake lake = start(new FormatReaders(List.of(reader)));
+        assertTrue(stalled.await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS));
+        return lake;
+    }
+
+    private static RereadableImports describe(RealLake lake) {
+        return lake.bus
+                .ask(IngestApi.LIST_REREADABLE, new IngestApi.ListRereadable(RealLake.OWNER))
+                .await();
+    }
+
+    private static RereadableImports awaitCorrected(RealLake lake) {
+        return Await.value(
+                "the lake has corrected what it can",
+                () -> Optional.of(describe(lake))
+                        .filter(state ->
+                                !state.keysWait() && state.imports().stream().noneMatch(RereadableImport::automatic)));
+    }
+
+    private static List<String> hashFreshLake(Path... files) throws Exception {
+        TestDatabase other = RealLake.newDatabase();
+        try (var lake = RealLake.forShortDiaries(other, 2)) {
+            for (Path file : files) {
+                lake.load(file);
+            }
+        }
+        return RealLake.readingHashes(other);
+    }
+
+    private String listStatuses() {
+        return database.queryText("select string_agg(status, ' ' order by started) from import");
+    }
+
+    @Test
+    void itSurvivesAKillAndGoesOnWhenADiskReturns() throws Exception {
+        Path onDisk = writeDiary("disk/diary.txt", 1);
+        Path beside = writeDiary("beside.txt", 2);
+        Path other = writeDiary("other.txt", 3);
+        try (var lake = RealLake.forShortDiaries(database, 1)) {
+            lake.load(other);
+            lake.load(onDisk, beside);
+        }
+        Path unplugged = Files.move(folder.resolve("disk"), folder.resolve("unplugged"));
+        startAndStall().kill();
+        released.countDown();
+
+        try (var lake = start(DiaryReader.readers(2))) {
+            lake.awaitEnd();
+            lake.awaitEnd();
+            assertEquals(
+                    List.of(List.of("diary.txt")),
+                    describe(lake).imports().stream()
+                            .map(RereadableImport::missing)
+                            .toList());
+
+            Files.move(unplugged, folder.resolve("disk"));
+            assertTrue(lake.awaitEnd().automatic());
+
+            assertEquals(new RereadableImports(List.of(), 2, List.of(), false), describe(lake));
+            assertEquals("replaced replaced done replaced done", listStatuses());
+            assertEquals(hashFreshLake(other, onDisk, beside), RealLake.readingHashes(database));
+        }
+    }
+
+    @Test
+    void itNeitherDropsRecordsNorImportsWhatTheUserDidNot() throws Exception {
+        Path changed = writeDiary("changed.txt", 4);
+        Path cancelled = writeDiary("cancelled.txt", 5);
+        Path reduced = writeDiary("reduced.txt", 6);
+        try (var lake = RealLake.forShortDiaries(database, 2)) {
+            lake.load(changed);
+            UUID id = lake.load(cancelled).id();
+            database.execute("update import set status = 'cancelled' where id = '" + id + "'");
+            lake.load(reduced);
+        }
+        List<String> before = RealLake.readingHashes(database);
+        Files.setLastModifiedTime(
+                writeDiary("changed.txt", 7), FileTime.from(Instant.now().plusSeconds(1)));
+
+        try (var lake = start(DiaryReader.readers(3))) {
+            Ledger fewer = lake.awaitEnd();
+            RereadableImports state = awaitCorrected(lake);
+
+            assertEquals(List.of(fewer.id()), state.unconfirmed());
+            assertEquals(2, state.imports().size(), "the user may still ask for the other two");
+            assertEquals("done cancelled replaced done", listStatuses());
+            assertEquals(before, RealLake.readingHashes(database));
+        }
+    }
+
+    @Test
+    void theUserGoesFirstAndTheIdOfAnImportKeepsWorking() throws Exception {
+        UUID id;
+        try (var lake = RealLake.forShortDiaries(database, 1)) {
+            id = lake.load(writeDiary("diary.txt", 8)).id();
+        }
+        try (var lake = startAndStall()) {
+            var removal = lake.bus.ask(
+                    IngestApi.REMOVE_KINDS,
+                    new IngestApi.RemoveKinds(RealLake.OWNER, Optional.of(id), Set.of(ObservationKind.FIX)));
+            Await.until(
+                    "the re-read is asked to give way",
+                    () -> database.queryText("select count(*) from import where cancelled")
+                            .equals("1"));
+            released.countDown();
+            removal.await();
+            assertEquals(Status.CANCELLED, lake.awaitEnd().status());
+            assertEquals(Status.DONE, lake.awaitEnd().status());
+
+            assertEquals("replaced replaced done", listStatuses());
+            assertEquals("0 6", database.queryText("select (select count(*) from block) || ' ' || count(*) from item"));
+
+            lake.ask(IngestApi.REREAD, new IngestApi.RereadImport(RealLake.OWNER, id, false, Set.of()));
+            lake.awaitEnd();
+            assertEquals("replaced replaced replaced done", listStatuses());
+            assertEquals(
+                    6,
+                    lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, id))
+                            .removed());
+            assertEquals("undone undone undone undone", listStatuses());
+        }
+    }
+
+    @Test
+    void whatOlderRulesHaveLeftOfADeletionGoesWithoutTheFile() throws Exception {
+        Path file = writeDiary("diary.txt", 9);
+        try (var lake = RealLake.forShortDiaries(database, 2)) {
+            lake.load(file);
+        }
+        Files.delete(file);
+        String end = database.queryText(
+                "select to_json(min(time)) from (select time from fix order by time offset 100) later");
+        database.execute("""
+                update import set without = '{stay}', replay = true;
+                insert into correction (shard_key, id, at, value, replay) values
+                    (%1$d, gen_random_uuid(), '1990-01-01',
+                     '{"kind": "delete", "start": "1990-01-01T00:00:00Z", "end": %2$s}', true),
+                    (%1$d, gen_random_uuid(), '1995-01-01 12:00Z',
+                     '{"kind": "hide-stay", "at": "1995-01-01T12:00:00Z"}', false)
+                """.formatted(RealLake.OWNER.shard(), end.replace("+00:00", "Z")));
+
+        try (var lake = start(DiaryReader.readers(2))) {
+            awaitCorrected(lake);
+            assertEquals(
+                    "494 points, 0 stays, 2 edits",
+                    database.queryText("select (select count(*) from fix) || ' points, ' || (select count(*) from item)"
+                            + " || ' stays, ' || count(*) || ' edits' from correction"));
+        }
+    }
+
+    @Test
+    void secretsAreMaskedEvenWithoutTheirFilesAndKeysWaitUntilThen() throws Exception {
+        FormatReaders readers = FormatReaders.standard();
+        Path email = Files.writeString(
+                folder.resolve("gone.eml"),
+                "From: a@example.org\nDate: Mon, 2 Mar 2020 10:00:00 +0000\nSubject: Router\n\npassword: " + SECRET);
+        Path text = Files.writeString(folder.resolve("gone.txt"), "For the shed. password: " + SECRET);
+        Path kept = Files.writeString(folder.resolve("kept.txt"), "For the bike. password: " + SECRET);
+        try (var lake = new RealLake(database, readers, Clock.systemUTC(), new FileWalker(readers)::walk, false)) {
+            lake.load(email, text);
+            lake.load(kept);
+        }
+        Files.delete(email);
+        Files.delete(text);
+        var allowed = new IngestApi.RequireCorrected(RealLake.OWNER);
+        try (var lake = new RealLake(database)) {
+            var refused = assertThrows(FaultException.class, () -> lake.ask(IngestApi.REQUIRE_CORRECTED, allowed));
+            assertEquals("data-being-corrected", refused.fault().code());
+        }
+
+        try (var lake = start(readers)) {
+            lake.awaitEnd();
+            assertEquals(List.of(), awaitCorrected(lake).imports());
+            lake.ask(IngestApi.REQUIRE_CORRECTED, allowed);
+            String stored = database.queryText("select string_agg(item::text, ' ') from item");
+            assertFalse(stored.contains(SECRET), stored);
+            assertEquals("3", database.queryText("select count(*) from item where body like '%password: •••%'"));
+        }
+    }
+}

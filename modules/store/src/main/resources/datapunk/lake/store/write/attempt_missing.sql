@@ -1,0 +1,1 @@
+update import set attempt_skipped = ? where shard_key = ? and id = ?

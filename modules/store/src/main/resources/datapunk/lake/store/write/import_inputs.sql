@@ -1,0 +1,1 @@
+select given from import where shard_key = ? and id = ?

@@ -1,1 +1,0 @@
-select id, given from import where shard_key = ? and id = any (?)
