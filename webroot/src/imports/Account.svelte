@@ -69,6 +69,7 @@
   {#if canUndo(ledger) && parts.length}
     <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={ledger.without} id={ledger.id} /></details>
   {/if}
+  {#if ledger.automatic}<p class="dim">{w.rereads.automatic}</p>{/if}
   {#each earlier as e (e.id)}<p class="dim">{w.add.replaced(dateTime(e.started))}</p>{/each}
   <p class="actions">
     {#if canUndo(ledger)}

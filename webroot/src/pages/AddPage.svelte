@@ -10,7 +10,7 @@
   import Guides from '../imports/Guides.svelte'
   import HandoverCard from '../imports/HandoverCard.svelte'
   import KindChoice from '../imports/KindChoice.svelte'
-  import ReadBetterCard from '../imports/ReadBetterCard.svelte'
+  import RereadCard from '../imports/RereadCard.svelte'
   import { sourceRows } from '../logic/handover'
   import { foldReplaced } from '../logic/ledger'
   import FilePicker from '../parts/FilePicker.svelte'
@@ -62,7 +62,7 @@
       {/if}
       {#if !handover.isActive || handover.phase === 'sending'}<KindChoice />{/if}
       {#if imports.samples.length && !handover.isActive}<div class="sample"><SampleBadge /></div>{/if}
-      <ReadBetterCard />
+      <RereadCard />
       {#if here.length}
         <h2>{w.add.here}</h2>
         <table class="facts here">

@@ -5,6 +5,7 @@
   import Checklist from '../checklist/Checklist.svelte'
   import { DayData } from '../day/data.svelte'
   import Notes from '../edit/Notes.svelte'
+  import RereadCard from '../imports/RereadCard.svelte'
   import { needsData } from '../logic/coverage'
   import { findNextBooking } from '../logic/spending'
   import { Loaded } from '../mail/loaded.svelte'
@@ -64,6 +65,7 @@
     </section>
 
     <div class="beside">
+      <RereadCard isDismissible />
       <Checklist />
       <section data-testid="next-appointments">
         <h2>{s.appointments}{#if lake.summary?.features['event']}<a class="link" href="#/browse/appointments">{s.all}</a>{/if}</h2>

@@ -28,19 +28,28 @@ interface Days {
 
 const joinDays = (a: Days, b: Days = a): Days => ({ from: a.from < b.from ? a.from : b.from, to: a.to > b.to ? a.to : b.to })
 
+const isUnfinished = (entry: ImportEntry): boolean => !hasEnded(entry.progress?.status ?? entry.ledger?.status ?? 'queued')
+const isAutomatic = (entry: ImportEntry): boolean => !!(entry.progress ?? entry.ledger)?.automatic
+
 /** All imports, newest first. Those of connections are left out, so that a sync does not disturb the page. */
 class Imports {
   list = $state.raw<ImportEntry[]>([])
   loaded = $state(false)
+  #rereadsEnded = $state(0)
   /** Those of them that are parts of one archive. */
   archives = $state.raw<Archive[]>([])
   /** The uploaded files that the lake keeps. */
   originals = $state.raw<ImportList['originals']>({ files: 0, bytes: 0, keep: true })
 
-  running = $derived(this.list.filter((entry) => !hasEnded(entry.progress?.status ?? entry.ledger?.status ?? 'queued')))
+  /** The unfinished ones that the user has started. */
+  running = $derived(this.list.filter((entry) => isUnfinished(entry) && !isAutomatic(entry)))
+  /** The unfinished re-read that the lake has started by itself. */
+  automatic = $derived(this.list.find((entry) => isUnfinished(entry) && isAutomatic(entry)))
+  /** Changes whenever a re-read may have ended or been undone. */
+  endings = $derived(`${this.#rereadsEnded} ${this.list.filter((entry) => isOver(entry) && entry.ledger?.status !== 'undone').length}`)
   /** Those of them that are not paused. */
   active = $derived(this.running.filter((entry) => (entry.progress?.status ?? entry.ledger?.status) !== 'paused'))
-  finished = $derived(this.list.filter((entry) => isOver(entry) && !this.running.includes(entry)))
+  finished = $derived(this.list.filter((entry) => isOver(entry) && !isUnfinished(entry)))
   /** Imports of the sample life that can still be undone. */
   samples = $derived(this.list.filter((entry) => entry.ledger?.sample && canUndo(entry.ledger)))
   /** The imports that run or ran together since this page was opened. */
@@ -90,9 +99,9 @@ class Imports {
     await this.load()
   }
 
-  /** Lets all imports rest, or go on. */
-  async pause(on: boolean): Promise<void> {
-    for (const entry of on ? this.active : this.running) {
+  /** Lets imports rest, or go on; by default, all that the user has started. */
+  async pause(on: boolean, entries = on ? this.active : this.running): Promise<void> {
+    for (const entry of entries) {
       await (on ? api.pauseImport(entry.id) : api.resumeImport(entry.id))
       if (entry.progress) this.#put({ ...entry, progress: { ...entry.progress, status: on ? 'paused' : 'queued' } })
     }
@@ -120,8 +129,15 @@ class Imports {
     if (f.type === 'changed') this.#change(f)
     else if (f.type === 'hello') for (const p of f.imports) this.#progress(p)
     else if (f.type === 'progress') this.#progress(f)
-    else if (f.ledger.connection) this.syncedAt = Date.now()
-    else this.#put({ id: f.ledger.id, ledger: f.ledger, handed: this.#find(f.ledger.id)?.handed ?? [] })
+    else this.#end(f.ledger)
+  }
+
+  #end(ledger: Ledger): void {
+    if (ledger.replaces) this.#rereadsEnded++
+    if (ledger.connection) this.syncedAt = Date.now()
+    else this.#put({ id: ledger.id, ledger, handed: this.#find(ledger.id)?.handed ?? [] })
+    // The import that it has replaced has changed too.
+    if (ledger.automatic && !ledger.connection) void this.load().catch(() => {})
   }
 
   /** After the last record is stored, only what is worked out from it changes. */
@@ -139,7 +155,7 @@ class Imports {
     if (p.connection || isOver(this.#find(p.id))) return
     // Somebody else has started it, so its ledger is not here yet.
     if (!this.#find(p.id)) void this.load().catch(() => {})
-    this.follow(p.id)
+    if (!p.automatic) this.follow(p.id)
     this.#put({ handed: [], ...this.#find(p.id), id: p.id, progress: p })
   }
 

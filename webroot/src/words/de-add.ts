@@ -417,13 +417,6 @@ export const add: typeof import('./en-add').add = {
   takeBackText: 'Die gespeicherte Kopie der Datei und alle Datensätze, die nur aus diesem Import stammen, werden gelöscht. Datensätze, die auch in anderen Dateien stehen, bleiben erhalten. Im Datenbankprotokoll bleiben Spuren, bis es überschrieben wird.',
   tookBack: (n) => `Import rückgängig gemacht: ${records(n)} entfernt.`,
   readAgain: 'Neu einlesen',
-  starting: 'Wird gestartet …',
-
-  better: (n) => `Verbesserter Import für ${files(n)} verfügbar`,
-  betterText: 'Diese Version kann mehr Daten auslesen. Deine Korrekturen bleiben erhalten, und die bisherigen Daten sind bis zum Abschluss weiter verfügbar.',
-  couldBeBetter: (n) => `Verbesserter Import für ${files(n)} möglich`,
-  missing: (names, more) =>
-    `${names.join(', ')}${more ? ` und ${plural(more, 'weitere Datei', 'weitere Dateien')}` : ''} ${names.length + more === 1 ? 'ist' : 'sind'} nicht mehr verfügbar. Importiere sie erneut.`,
 
   folders: 'Überwachte Ordner',
   foldersText: 'Neue Dateien in diesem Ordner werden automatisch importiert, sobald sie vollständig sind.',

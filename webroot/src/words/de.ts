@@ -18,6 +18,7 @@ import { browse } from './de-browse'
 import { mail } from './de-mail'
 import { connections } from './de-connections'
 import { importFindings } from './de-import-findings'
+import { rereads } from './de-rereads'
 import { immich } from './de-immich'
 import { items } from './de-items'
 import { selection } from './de-selection'
@@ -419,6 +420,7 @@ export const de: Words = {
   selection,
   connections,
   importFindings,
+  rereads,
   immich,
   vitals,
   daily,

@@ -421,12 +421,6 @@ export const add = {
   takeBackText: 'This deletes the stored copy of the file and all records that came only from this import. Records that other files also contain are kept. Traces remain in the database log until it is overwritten.',
   tookBack: (n: number) => `Import undone: ${plural(n, 'record')} removed.`,
   readAgain: 'Re-read',
-  starting: 'Starting…',
-
-  better: (n: number) => `Improved import available for ${plural(n, 'file')}`,
-  betterText: 'This version can extract more data. Your corrections are kept, and existing data stays available until the re-read finishes.',
-  couldBeBetter: (n: number) => `Improved import possible for ${plural(n, 'file')}`,
-  missing: (names: string[], more: number) => `${names.join(', ')}${more ? ` and ${plural(more, 'more file')}` : ''} ${is(names.length + more)} no longer available. Import ${names.length + more === 1 ? 'it' : 'them'} again.`,
 
   folders: 'Watched folders',
   foldersText: 'New files in this folder are imported automatically once they are complete.',

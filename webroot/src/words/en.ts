@@ -18,6 +18,7 @@ import { browse } from './en-browse'
 import { mail } from './en-mail'
 import { connections } from './en-connections'
 import { importFindings } from './en-import-findings'
+import { rereads } from './en-rereads'
 import { immich } from './en-immich'
 import { items } from './en-items'
 import { selection } from './en-selection'
@@ -416,6 +417,7 @@ export const en = {
   selection,
   connections,
   importFindings,
+  rereads,
   immich,
   vitals,
   daily,

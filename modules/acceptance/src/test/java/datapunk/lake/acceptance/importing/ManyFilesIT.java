@@ -197,20 +197,22 @@ class ManyFilesIT extends BrowserTestCase {
     }
 
     @Test
-    void afterAnUpdateFilesAreReadAgainWithOneClick(@TempDir Path folder) throws IOException {
+    void todayShowsWhatAnUpdateHasLeftToTheUser(@TempDir Path folder) throws IOException {
         Path file = track(folder.resolve("early.gpx"), Instant.parse("2024-05-04T07:00:00Z"));
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(file);
             ledger(session, "done", "early.gpx");
-            lake.database().execute("update reading set reader_version = 0");
-            session.page.reload();
-            Locator better = session.byTestId("read-better");
-            better.getByText("Improved import available").waitFor();
-            session.screenshot("read-better");
-            better.getByText("Re-read", new Locator.GetByTextOptions().setExact(true))
+            lake.database().execute("""
+                            update import set status = 'cancelled' where given -> 0 ->> 'name' = 'early.gpx';
+                            update reading set reader_version = 0
+                            where id in (select reading_id from import_file where path = 'early.gpx')""");
+            Locator card = session.go("#/today").byTestId("rereads");
+            card.getByText("can be re-read, but not automatically").waitFor();
+            session.screenshot("rereads");
+            card.getByText("Re-read", new Locator.GetByTextOptions().setExact(true))
                     .click();
-            better.waitFor(GONE);
-            awaitImports(session);
+            card.waitFor(GONE);
+            awaitImports(session.go("#/add"));
             session.page.reload();
             Locator account = session.page
                     .locator("li[data-testid=ledger]")
