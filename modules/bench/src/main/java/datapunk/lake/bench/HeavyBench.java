@@ -7,6 +7,7 @@ import datapunk.lake.bench.heavy.PageTimings;
 import datapunk.lake.bench.heavy.PageTimings.Role;
 import datapunk.lake.bench.heavy.PersonTimings;
 import datapunk.lake.bench.heavy.RequestSweep;
+import datapunk.lake.bench.heavy.RereadTimings;
 import datapunk.lake.bench.heavy.SweepReport;
 import datapunk.lake.testkit.FileTree;
 import io.vertx.core.json.JsonObject;
@@ -60,6 +61,9 @@ final class HeavyBench implements Callable<Integer> {
             description = "Time for each walk through a list (${DEFAULT-VALUE}).")
     private int pagingSeconds;
 
+    @Option(names = "--reread", description = "Only time the pages while the lake re-reads all files by itself.")
+    private boolean reread;
+
     @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
@@ -88,6 +92,14 @@ final class HeavyBench implements Callable<Integer> {
 
     private void measure(Path folder, HeavyLife life) throws IOException, InterruptedException {
         var report = new SweepReport(ServerBench::say);
+        if (reread) {
+            build(Role.FULL, jar, folder, life);
+            try (var lake = start(jar, folder)) {
+                totals.mergeIn(new RereadTimings(lake, ServerBench::say).measure(life));
+            }
+            print(life, report);
+            return;
+        }
         var pages = new PageTimings(only, ServerBench::say);
         var tenthLife = new HeavyLife(Math.max(0.001, life.share() / 10));
         Path other = pages.hasPages() ? baseline : null;

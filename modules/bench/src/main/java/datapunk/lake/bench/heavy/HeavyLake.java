@@ -68,6 +68,17 @@ public final class HeavyLake implements AutoCloseable {
 
     /** Writes the routes again without changing them, so that no net in the server's memory matches their version. */
     void outdateNets() throws IOException {
+        execute("update way set month = month", "vacuum way");
+    }
+
+    /** Makes every reading look like that of an earlier version, with older readers and older masking. */
+    void outdateReadings() throws IOException {
+        execute(
+                "update import set attempt = null",
+                "update reading set reader_version = reader_version - sign(reader_version), masking = 1, remasked = 0");
+    }
+
+    private void execute(String... statements) throws IOException {
         Path postgres = folder.resolve("data/postgres/postgres");
         String url = "jdbc:postgresql://127.0.0.1:"
                 + Files.readString(postgres.resolve("port")).strip() + "/lake";
@@ -76,8 +87,9 @@ public final class HeavyLake implements AutoCloseable {
                         "lake",
                         Files.readString(postgres.resolve("secret")).strip());
                 Statement statement = connection.createStatement()) {
-            statement.execute("update way set month = month");
-            statement.execute("vacuum way");
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
         } catch (SQLException e) {
             throw new IOException(e);
         }
@@ -96,9 +108,13 @@ public final class HeavyLake implements AutoCloseable {
 
     /** Replaces the process, which may have crashed, with a new one. */
     public void restart() throws IOException, InterruptedException {
+        replaceProcess();
+        awaitDerived();
+    }
+
+    private void replaceProcess() throws IOException, InterruptedException {
         process.close();
         process = LakeProcess.start(jar, flags, folder.resolve("data"), settings);
-        awaitDerived();
     }
 
     /**
@@ -106,11 +122,17 @@ public final class HeavyLake implements AutoCloseable {
      * which would keep the processors busy.
      */
     public void restartWithoutThumbnails() throws IOException, InterruptedException {
+        restartWithoutWaiting();
+        awaitDerived();
+    }
+
+    /** The same, but returns as soon as the server is ready. */
+    void restartWithoutWaiting() throws IOException, InterruptedException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
         Path decoder = Files.writeString(programs.resolve("vipsthumbnail"), "#!/bin/sh\nexec sleep 60\n");
         Files.setPosixFilePermissions(decoder, PosixFilePermissions.fromString("rwxr-xr-x"));
         settings.put("PATH", programs + ":" + System.getenv("PATH"));
-        restart();
+        replaceProcess();
     }
 
     @Override
