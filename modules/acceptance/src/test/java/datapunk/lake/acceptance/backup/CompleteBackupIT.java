@@ -125,7 +125,7 @@ class CompleteBackupIT {
             photos.remove("lost.png");
             try (var lake = LakeUnderTest.over(database, moved)) {
                 try (var program = new LakeProgram(moved, database.url())) {
-                    assertPrints(1, "Add --yes", program.run("undo", imported));
+                    assertPrints(1, "may have the only copy", program.run("undo", imported, "--json"));
                 }
                 assertWhole(lake, app);
                 assertEquals("synced", new ConnectionClient(lake.url(), lake.localKey()).sync(connection, false));

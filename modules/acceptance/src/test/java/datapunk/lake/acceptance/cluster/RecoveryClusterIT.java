@@ -125,8 +125,9 @@ class RecoveryClusterIT {
 
         String recovered = succeeded(restore(absent, aside)).json().getString("aside");
         assertEquals(List.of(1, 2, 3), up(absent).points());
-        succeeded(restore(second, "--drop", recovered));
-        refused(restore(second, "--drop", "lake"), "No restore has set aside");
+        refused(restore(second, "--drop", recovered), "Add --yes");
+        succeeded(restore(second, "--drop", recovered, "--yes"));
+        refused(restore(second, "--drop", "lake", "--yes"), "No restore has set aside");
         JsonObject listed = succeeded(restore(second, "--list")).json();
         assertEquals(List.of(), listed.getJsonArray("asides").getList());
         assertEquals(1, listed.getJsonArray("periods").size());

@@ -58,9 +58,10 @@ class ConnectionsCommandIT {
             assertSays(program, 0, "imports", "own.vcf");
             assertSays(program, 0, "imports", "Connection Job, 202 imports");
             assertSays(program, 0, "imports --connection job --offset 201", oldest);
-            assertSays(program, 0, "undo " + oldest, "1 record removed");
+            assertSays(program, 0, "undo --yes " + oldest, "1 record removed");
 
             assertSays(program, 2, "connections remove job", "--keep-data or --remove-data");
+            assertSays(program, 1, "connections remove job --remove-data --json", "Job with its 201 imports");
             assertSays(program, 0, "connections remove job --keep-data", "Its data is kept.");
             assertSays(program, 0, "connections", "removed");
         }

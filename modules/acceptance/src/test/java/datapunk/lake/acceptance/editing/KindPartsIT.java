@@ -105,9 +105,11 @@ class KindPartsIT {
             String account =
                     lake.database().queryText("select name from account where shard_key = " + lake.readAccountId());
             LakeProgram.assertPrints(
-                    0,
-                    "This removes:\n  1 document\n  1 note\n2 records removed.",
-                    program.run("remove", "documents", "--account", account));
+                    1,
+                    "This removes:\n  1 document\n  1 note\n",
+                    program.run("remove", "documents", "--json", "--account", account));
+            LakeProgram.assertPrints(
+                    0, "2 records removed.", program.run("remove", "documents", "--yes", "--account", account));
         }
     }
 }

@@ -95,7 +95,7 @@ class GeofenceCommandIT {
                 listed.json().getJsonArray("geofences").getJsonObject(0).getString("name"));
 
         assertFails("geofences remove opera", "No geofence has the ID or name \"opera\".");
-        assertPrints(geofences + "remove opera", "Removed opera");
+        assertPrints(geofences + "remove opera --yes", "Removed opera");
         assertFails(geofences + "show opera", "geofences --account Cleo");
     }
 

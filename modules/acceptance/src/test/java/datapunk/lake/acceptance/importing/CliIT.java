@@ -117,9 +117,9 @@ class CliIT {
     }
 
     private static void undo(LakeProgram program, LakeUnderTest lake, String first, String second) {
-        assertEquals(0, program.run("undo", first).code());
+        assertEquals(0, program.run("undo", first, "--yes").code());
         assertEquals(2, lake.client.summary().getLong("fixes"), "the other import still supports them");
-        var undone = program.run("undo", "--json", second);
+        var undone = program.run("undo", "--json", "--yes", second);
         assertEquals(0, undone.code());
         assertEquals(2, undone.json().getLong("removed"));
         sentence(program.run("undo", "nonsense"), "No import ID");

@@ -1,7 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.AccountOption;
-import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.LocalPeriod;
 import datapunk.lake.app.output.DeletionText;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "delete",
         description = {
             "Permanently delete your location data for part of a day. Later imports skip it.",
-            "Without --yes, shows a preview first. An uploaded file that contains these points is"
+            "An uploaded file that contains these points is"
                     + " removed if it holds only location data, and kept otherwise."
         })
 final class DeleteCommand implements Callable<Integer> {
@@ -45,8 +45,8 @@ final class DeleteCommand implements Callable<Integer> {
                     "Remove every uploaded file that contains the points, after saving its photos, videos, documents and emails.")
     private boolean dropOriginals;
 
-    @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.")
-    private boolean yes;
+    @Mixin
+    private DeletionGuard guard = new DeletionGuard();
 
     @Override
     public Integer call() {
@@ -63,29 +63,17 @@ final class DeleteCommand implements Callable<Integer> {
                     "zone", resolved.zone().getId(),
                     "originals", keepOriginals ? "keep" : dropOriginals ? "drop" : "auto");
             String period = resolved.words();
-            if (!yes) {
-                confirm(period, lake.previewDeletion(deletion), out);
-            }
+            guard.confirm(options, () -> {
+                JsonObject preview = lake.previewDeletion(deletion);
+                DeletionText.preview(period, preview).forEach(out::say);
+                return preview;
+            });
             JsonObject deleted = lake.delete(deletion);
             DeletionText.result(period, deleted).forEach(out::say);
             if (options.json) {
                 System.out.println(deleted.encode());
             }
             return 0;
-        }
-    }
-
-    private void confirm(String period, JsonObject preview, Terminal out) {
-        DeletionText.preview(period, preview).forEach(out::say);
-        if (options.json) {
-            System.out.println(preview.put("preview", true).encode());
-        }
-        if (!options.canAsk()) {
-            throw new CommandException(
-                    "Nothing was deleted. Add --yes to delete " + period + ". This cannot be undone.");
-        }
-        if (!options.confirms("Delete permanently?")) {
-            throw new CommandException("Nothing was deleted.");
         }
     }
 }

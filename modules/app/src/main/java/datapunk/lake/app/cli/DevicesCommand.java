@@ -3,17 +3,24 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.DateArgument;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.output.DevicePrinter;
+import datapunk.lake.app.output.Terminal;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -32,7 +39,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]")
 final class DevicesCommand implements Callable<Integer> {
     private static final String DEVICE = "Device ID, as shown in the device list.";
-    private static final String YES = "Confirm the deletion. This cannot be undone.";
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
@@ -165,11 +171,16 @@ final class DevicesCommand implements Callable<Integer> {
                             paramLabel = "DATE",
                             description = "The day the data arrived (YYYY-MM-DD, today or yesterday).")
                     String date,
-            @Option(names = "--yes", description = YES) boolean yes) {
-        String day = DateArgument.parse(date).toString();
-        confirm(yes, id + " sent on " + day + ", including delayed points from earlier days");
+            @Mixin DeletionGuard guard) {
+        LocalDate day = DateArgument.parse(date);
+        String journal = path(id, "journals", day.toString());
         return print(
-                options, lake -> lake.devices("DELETE", path(id, "journals", day), null), DevicePrinter::forgotten);
+                options,
+                lake -> {
+                    guard.confirm(options, () -> previewDay(lake, id, day, options.terminal()));
+                    return lake.devices("DELETE", journal, null);
+                },
+                DevicePrinter::forgotten);
     }
 
     @Command(name = "remove", description = "Remove a device, its key and any devices that send through it.")
@@ -177,17 +188,46 @@ final class DevicesCommand implements Callable<Integer> {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = DEVICE) String id,
             @Option(names = "--forget", description = "Also delete all data that it has sent.") boolean forget,
-            @Option(names = "--yes", description = YES) boolean yes) {
-        confirm(yes || !forget, id + " has ever sent");
+            @Mixin DeletionGuard guard) {
+        String device = path(id);
         return print(
-                options, lake -> lake.devices("DELETE", path(id) + "?forget=" + forget, null), DevicePrinter::removed);
+                options,
+                lake -> {
+                    if (forget) {
+                        guard.confirm(options, () -> previewDevice(lake, id, options.terminal()));
+                    }
+                    return lake.devices("DELETE", device + "?forget=" + forget, null);
+                },
+                DevicePrinter::removed);
     }
 
-    private static void confirm(boolean yes, String what) {
-        if (!yes) {
+    private static JsonObject previewDay(LakeClient lake, String id, LocalDate day, Terminal out) {
+        JsonObject page = lake.devices("GET", path(id, "journals") + "?limit=1&before=" + day.plusDays(1), null);
+        JsonObject journal = EditClient.objects(page.getJsonArray("journals"))
+                .filter(one -> one.getString("day").equals(day.toString()))
+                .findFirst()
+                .orElseThrow(() -> new CommandException(id + " sent nothing on " + day + ". List its days with: "
+                        + CommandName.with("devices journals " + id)));
+        out.say("This deletes the " + TextFormat.number(journal.getLong("messages"), "message") + " that " + id
+                + " sent on " + day + ", including delayed points from earlier days.");
+        return journal;
+    }
+
+    private static JsonObject previewDevice(LakeClient lake, String id, Terminal out) {
+        List<JsonObject> devices = EditClient.objects(
+                        lake.devices("GET", "", null).getJsonArray("devices"))
+                .filter(one -> id.equals(one.getString("id")) || id.equals(one.getString("gateway")))
+                .toList();
+        if (devices.isEmpty()) {
             throw new CommandException(
-                    "This deletes all data that " + what + ". It cannot be undone. Add --yes to confirm.");
+                    "No device has the ID \"" + id + "\". List devices with: " + CommandName.with("devices"));
         }
+        out.say("This deletes these devices and all data that they have sent:");
+        for (JsonObject device : devices) {
+            long stored = device.getJsonObject("counts").getLong("stored");
+            out.say("  " + device.getString("id") + ": " + TextFormat.number(stored, "record"));
+        }
+        return JsonObject.of("devices", new JsonArray(devices));
     }
 
     /** An empty part or one of dots would make it the path of something else. */
@@ -205,9 +245,10 @@ final class DevicesCommand implements Callable<Integer> {
             GlobalOptions options,
             Function<LakeClient, JsonObject> request,
             BiConsumer<DevicePrinter, JsonObject> text) {
+        options.json |= shared.json;
         try (var lake = options.requireRunning()) {
             JsonObject answer = request.apply(lake);
-            if (options.json || shared.json) {
+            if (options.json) {
                 System.out.println(answer.encode());
             } else {
                 text.accept(new DevicePrinter(options.terminal(), ZoneId.systemDefault()), answer);

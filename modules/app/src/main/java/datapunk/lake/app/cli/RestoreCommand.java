@@ -4,6 +4,7 @@ import datapunk.lake.app.cli.backup.BackupText;
 import datapunk.lake.app.cli.backup.RecoveryKeyOption;
 import datapunk.lake.app.cli.backup.RestoreText;
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.RootFolderCheck;
 import datapunk.lake.app.cli.options.UsageException;
@@ -97,6 +98,9 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--drop", paramLabel = "NAME", description = "In a cluster, delete a database that was set aside.")
     private @Nullable String drop;
 
+    @Mixin
+    private DeletionGuard guard = new DeletionGuard();
+
     @Override
     public Integer call() throws IOException {
         checkArguments();
@@ -121,7 +125,7 @@ final class RestoreCommand implements Callable<Integer> {
         if (target.isPresent()) {
             archive.recover(target.get(), dryRun);
         } else if (drop != null) {
-            archive.drop(drop);
+            drop(drop, archive, out);
         } else if (from == null) {
             archive.list();
         } else if (member.isPresent()) {
@@ -155,6 +159,14 @@ final class RestoreCommand implements Callable<Integer> {
             throw new UsageException("Give exactly one of FROM, --to, --list and --drop.\nFor usage, run: "
                     + CommandName.with("restore --help"));
         }
+    }
+
+    private void drop(String database, PointInTime archive, Terminal out) throws IOException {
+        guard.confirm(options, () -> {
+            out.say("This deletes the database " + database + " on all hosts.");
+            return JsonObject.of("database", database);
+        });
+        archive.drop(database);
     }
 
     private void restoreMember(

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.accounts;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClientException;
@@ -26,13 +27,13 @@ final class AccountDeletion {
         this.out = options.terminal();
     }
 
-    void run(String member, boolean isConfirmed) {
+    void run(String member, DeletionGuard guard) {
         JsonObject preview = client.countContents(member);
         JsonObject account = preview.getJsonObject("account");
         String name = account.getString("name");
         int id = account.getInteger("id");
-        if (!isConfirmed && !account.getString("state").equals("deleting")) {
-            confirm(name, preview);
+        if (!account.getString("state").equals("deleting")) {
+            guard.confirm(options, () -> describe(name, preview));
         }
         client.delete(id, name);
         out.say("Deleting " + name + ". This takes at least 10 seconds, and continues if you stop this command.");
@@ -44,7 +45,7 @@ final class AccountDeletion {
         }
     }
 
-    private void confirm(String name, JsonObject preview) {
+    private JsonObject describe(String name, JsonObject preview) {
         JsonObject contents = preview.getJsonObject("contents");
         out.say("Deleting " + name + " permanently removes:");
         out.say("  " + TextFormat.number(contents.getLong("points"), "point") + " and "
@@ -64,15 +65,7 @@ final class AccountDeletion {
         String shard = preview.getJsonObject("account").getString("shard");
         out.say("To keep a copy, first run" + (shard == null ? "" : " on the shard " + shard) + ": "
                 + CommandName.with("export --account " + CommandName.quoted(name)));
-        if (options.json) {
-            System.out.println(preview.copy().put("preview", true).encode());
-        }
-        if (!options.canAsk()) {
-            throw new CommandException("Nothing was deleted. Add --yes to delete " + name + ". This cannot be undone.");
-        }
-        if (!options.confirms("Delete " + name + " permanently?")) {
-            throw new CommandException("Nothing was deleted.");
-        }
+        return preview;
     }
 
     private void awaitEnd(int id, String name) {

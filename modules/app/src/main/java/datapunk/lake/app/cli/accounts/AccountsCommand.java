@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.accounts;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.DurationArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.PositionArgument;
@@ -141,17 +142,14 @@ public final class AccountsCommand implements Runnable {
 
     @Command(
             name = "delete",
-            description = {
-                "Permanently delete a member with all data and uploaded files. Backups are not changed.",
-                "Without --yes, shows a preview first."
-            })
+            description = "Permanently delete a member with all data and uploaded files. Backups are not changed.")
     void delete(
             @Mixin GlobalOptions options,
-            @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes,
+            @Mixin DeletionGuard guard,
             @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
         options.json |= shared.json;
         try (var lake = options.requireRunning()) {
-            new AccountDeletion(options, new AccountClient(lake)).run(member, yes);
+            new AccountDeletion(options, new AccountClient(lake)).run(member, guard);
         }
     }
 

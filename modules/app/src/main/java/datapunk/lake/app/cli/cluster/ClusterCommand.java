@@ -1,6 +1,6 @@
 package datapunk.lake.app.cli.cluster;
 
-import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.json.RecordJson;
@@ -15,7 +15,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows and manages a cluster. It talks to the cluster's services, so no lake process has to run. */
@@ -61,11 +60,11 @@ public final class ClusterCommand implements Callable<Integer> {
     int reinit(
             @Mixin ClusterOptions options,
             @Parameters(paramLabel = "HOST", description = "The standby.") String host,
-            @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes)
+            @Mixin DeletionGuard guard)
             throws IOException, InterruptedException {
         return change(options, "Checking the cluster", cluster -> {
             cluster.checkReinit(host);
-            confirm(options, yes, "This deletes the copy of the database on " + host + ".");
+            confirm(options, guard, host, "This deletes the copy of the database on " + host + ".");
             options.global.terminal().say("Copying. This continues on the host if you press Ctrl-C …");
             return cluster.reinit(host);
         });
@@ -75,19 +74,24 @@ public final class ClusterCommand implements Callable<Integer> {
     int promote(
             @Mixin ClusterOptions options,
             @Parameters(paramLabel = "HOST", description = "The standby.") String host,
-            @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes)
+            @Mixin DeletionGuard guard)
             throws IOException, InterruptedException {
         return change(options, "Checking the cluster", cluster -> {
             cluster.checkPromotion(host);
-            confirm(options, yes, "Acknowledged writes that " + host + " has not received will be lost permanently.");
+            confirm(
+                    options,
+                    guard,
+                    host,
+                    "Acknowledged writes that " + host + " has not received will be lost permanently.");
             return cluster.promote(host);
         });
     }
 
-    private static void confirm(ClusterOptions options, boolean yes, String warning) {
-        if (!yes && !(options.global.canAsk() && options.global.confirms(warning + " Continue?"))) {
-            throw new CommandException("Nothing was changed. " + warning + " Add --yes to confirm.");
-        }
+    private static void confirm(ClusterOptions options, DeletionGuard guard, String host, String warning) {
+        guard.confirm(options.global, () -> {
+            options.global.terminal().say(warning);
+            return JsonObject.of("host", host);
+        });
     }
 
     @Command(name = "pause", description = "Turn automatic failover off, for maintenance.")

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.connections;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ConnectionRequests;
@@ -134,13 +135,23 @@ public final class ConnectionsCommand implements Callable<Integer> {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CONNECTION", description = NAMED) String name,
             @Option(names = "--keep-data", description = "Keep what it has fetched.") boolean keep,
-            @Option(names = "--remove-data", description = "Undo all of its imports.") boolean remove) {
+            @Option(names = "--remove-data", description = "Undo all of its imports.") boolean remove,
+            @Mixin DeletionGuard guard) {
         return run(options, lake -> {
-            String id = lake.find(name).getString("id");
+            JsonObject connection = lake.find(name);
+            String id = connection.getString("id");
             if (keep == remove && (keep || !options.canAsk())) {
                 throw new UsageException("Use either --keep-data or --remove-data.");
             }
             boolean removes = remove || (!keep && options.confirms("Also remove its data from the lake?"));
+            if (removes) {
+                guard.confirm(options, "Only what the server still has can be fetched again.", () -> {
+                    options.terminal()
+                            .say("This removes the connection " + connection.getString("name") + " with its "
+                                    + TextFormat.number(connection.getLong("imports"), "import") + ".");
+                    return connection;
+                });
+            }
             String data = removes ? "remove" : "keep";
             lake.send("DELETE", "/" + id + "?data=" + data, null);
             options.terminal().say("The connection is removed. Its data is " + (removes ? "being removed." : "kept."));

@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.geofences;
 import datapunk.lake.app.cli.edit.PlaceArgument;
 import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.EditClient;
@@ -98,10 +99,18 @@ public final class GeofencesCommand implements Runnable {
     @Command(name = "remove", description = "Remove a geofence. Your location history is kept.")
     void remove(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "GEOFENCE", description = GEOFENCE) String geofence) {
+            @Parameters(paramLabel = "GEOFENCE", description = GEOFENCE) String geofence,
+            @Mixin DeletionGuard guard) {
         print(
                 options,
-                client -> client.remove(findId(client, geofence)),
+                client -> {
+                    JsonObject found = find(client, geofence);
+                    guard.confirm(options, () -> {
+                        options.terminal().say("This removes " + GeofenceText.summarize(found));
+                        return found;
+                    });
+                    return client.remove(found.getString("id"));
+                },
                 removed -> List.of("Removed " + GeofenceText.summarize(removed)));
     }
 
@@ -147,11 +156,12 @@ public final class GeofencesCommand implements Runnable {
             GlobalOptions options,
             Function<GeofenceClient, JsonObject> request,
             Function<JsonObject, List<String>> text) {
+        options.json |= shared.json;
         JsonObject response;
         try (var lake = options.requireRunning()) {
             response = request.apply(new GeofenceClient(lake));
         }
-        if (shared.json || options.json) {
+        if (options.json) {
             System.out.println(TextFormat.printableJson(response));
         } else {
             text.apply(response).forEach(options.terminal()::say);

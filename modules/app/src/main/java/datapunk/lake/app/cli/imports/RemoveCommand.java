@@ -1,7 +1,7 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.AccountOption;
-import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.AttachmentsText;
@@ -44,8 +44,8 @@ public final class RemoveCommand implements Callable<Integer> {
             description = "Remove only from this import. Default: all imports.")
     private @Nullable String id;
 
-    @Option(names = "--yes", description = "Remove without confirmation. Scripts are never prompted.")
-    private boolean yes;
+    @Mixin
+    private DeletionGuard guard = new DeletionGuard();
 
     @Option(names = "--attachments", description = "With chats: also remove their pictures and files.")
     private boolean attachments;
@@ -57,10 +57,13 @@ public final class RemoveCommand implements Callable<Integer> {
             Optional<String> importId = Optional.ofNullable(id).map(text -> ImportIds.find(lake, text));
             String from =
                     importId.map(one -> "import " + ImportIds.abbreviated(one)).orElse("all imports and devices");
-            describe(lake.countRemoval(kind, importId), out);
-            if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data from " + from + "?")) {
-                throw new CommandException("Nothing was removed.");
-            }
+            guard.confirm(options, "Only re-reading its imports brings it back.", () -> {
+                JsonObject preview = lake.countRemoval(kind, importId);
+                out.say("You are about to remove all " + kind + " data" + (attachments ? ", with attachments," : "")
+                        + " from " + from + ".");
+                describe(preview, out);
+                return preview;
+            });
             JsonObject done = lake.remove(kind, importId, attachments);
             if (options.json) {
                 System.out.println(done.encode());

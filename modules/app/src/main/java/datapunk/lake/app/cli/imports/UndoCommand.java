@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Undoes an import. */
@@ -34,11 +34,19 @@ public final class UndoCommand implements Callable<Integer> {
     @Parameters(arity = "1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private String id = "";
 
-    @Option(names = "--yes", description = "Do not ask, even if the lake has the only copy of a file.")
-    private boolean isConfirmed;
+    @Mixin
+    private DeletionGuard guard = new DeletionGuard();
+
+    private static JsonObject preview(JsonObject ledger, Terminal out) {
+        out.say("This removes the import " + ImportIds.abbreviated(ledger.getString("id")) + ", which has stored "
+                + TextFormat.number(ledger.getLong("stored"), "record") + ", and the lake's copies of its files.");
+        out.say("Records that other files also contain are kept.");
+        warnOfOnlyCopies(ledger, out);
+        return ledger;
+    }
 
     /** The user was told that a download can be deleted, and a restore keeps the files of folders that are gone. */
-    private void confirmLoss(JsonObject ledger, Terminal out) {
+    private static void warnOfOnlyCopies(JsonObject ledger, Terminal out) {
         List<String> gone = ledger.getJsonArray("inputs", JsonArray.of()).stream()
                 .map(JsonObject.class::cast)
                 .filter(input ->
@@ -49,7 +57,6 @@ public final class UndoCommand implements Callable<Integer> {
         if (!gone.isEmpty()) {
             out.say("These are no longer where you imported them from, so the lake may have the only copy:");
             gone.forEach(path -> out.say("  " + path));
-            options.requireDeletionConfirmed();
         }
     }
 
@@ -60,9 +67,7 @@ public final class UndoCommand implements Callable<Integer> {
         try (var lake = options.requireRunning()) {
             String found = ImportIds.find(lake, id);
             JsonObject ledger = lake.ledger(found);
-            if (!isConfirmed) {
-                confirmLoss(ledger, out);
-            }
+            guard.confirm(options, "Only importing the files again brings it back.", () -> preview(ledger, out));
             if (ImportRun.isRunning(ledger)) {
                 out.say("The import is still running. Cancelling it first.");
                 new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> {

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.items;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.OriginalsOptions;
 import datapunk.lake.app.client.ItemClient;
@@ -65,26 +66,27 @@ public final class ItemsCommand implements Callable<Integer> {
             @ArgGroup @Nullable OriginalsOptions originals,
             @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
                     boolean attachments,
-            @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes) {
+            @Mixin DeletionGuard guard) {
         String policy = OriginalsOptions.toPolicy(originals);
-        if (!yes) {
-            run(
-                    options,
-                    client -> client.delete(ids, policy, attachments, true),
-                    preview -> ItemsText.deleted(preview, false));
-            options.requireDeletionConfirmed();
-        }
         return run(
                 options,
-                client -> client.delete(ids, policy, attachments, false),
+                client -> {
+                    guard.confirm(options, () -> {
+                        JsonObject preview = client.delete(ids, policy, attachments, true);
+                        ItemsText.deleted(preview, false).forEach(options.terminal()::say);
+                        return preview;
+                    });
+                    return client.delete(ids, policy, attachments, false);
+                },
                 done -> ItemsText.deleted(done, true));
     }
 
     private int run(
             GlobalOptions options, Function<ItemClient, JsonObject> request, Function<JsonObject, List<String>> text) {
+        options.json |= shared.json;
         try (var lake = options.requireRunning()) {
             JsonObject reply = request.apply(new ItemClient(lake));
-            if (options.json || shared.json) {
+            if (options.json) {
                 System.out.println(reply.encode());
             } else {
                 text.apply(reply).forEach(options.terminal()::say);

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.media;
 
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ImmichRequests;
@@ -72,14 +73,27 @@ public final class ImmichCommand implements Callable<Integer> {
     @Command(name = "disconnect", description = "Forget the server and its API key.")
     int disconnect(
             @Mixin GlobalOptions options,
-            @Option(names = "--remove", description = "Also remove its photos from the lake.") boolean remove) {
-        return run(options, lake -> lake.disconnect(remove));
+            @Option(names = "--remove", description = "Also remove its photos from the lake.") boolean remove,
+            @Mixin DeletionGuard guard) {
+        return run(options, lake -> {
+            if (remove) {
+                guard.confirm(options, "Only what Immich still has can be synced again.", () -> {
+                    JsonObject status = lake.status();
+                    options.terminal()
+                            .say("This removes " + TextFormat.number(status.getLong("assets"), "asset")
+                                    + " from the lake. Immich is not changed.");
+                    return status;
+                });
+            }
+            return lake.disconnect(remove);
+        });
     }
 
     private int run(GlobalOptions options, Function<ImmichRequests, JsonObject> request) {
+        options.json |= shared.json;
         try (var lake = options.requireRunning()) {
             JsonObject status = request.apply(new ImmichRequests(lake));
-            if (options.json || shared.json) {
+            if (options.json) {
                 System.out.println(status.encode());
             } else {
                 options.terminal().say(TextFormat.printable(text(status)));

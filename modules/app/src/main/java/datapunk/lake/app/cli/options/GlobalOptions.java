@@ -62,16 +62,6 @@ public final class GlobalOptions {
         return answer != null && answer.strip().matches("(?i)y|yes");
     }
 
-    /** Asks whether to delete what was just previewed, and ends the command unless the user agrees. */
-    public void requireDeletionConfirmed() {
-        if (!canAsk()) {
-            throw new CommandException("Nothing was deleted. Add --yes to delete. This cannot be undone.");
-        }
-        if (!confirms("Delete permanently?")) {
-            throw new CommandException("Nothing was deleted.");
-        }
-    }
-
     /** The process of the lake that runs on the data folder, if any. */
     public Optional<RunningProcess> process() {
         return RunningProcess.of(config().data());

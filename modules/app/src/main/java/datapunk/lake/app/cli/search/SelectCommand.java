@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.search;
 
 import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.OriginalsOptions;
 import datapunk.lake.app.cli.options.UsageException;
@@ -148,20 +149,21 @@ public final class SelectCommand implements Callable<Integer> {
             @ArgGroup @Nullable OriginalsOptions originals,
             @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
                     boolean attachments,
-            @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes) {
+            @Mixin DeletionGuard guard) {
         String policy = OriginalsOptions.toPolicy(originals);
-        if (!yes) {
-            run(
-                    options,
-                    client -> client.read(id).put("files", client.listFiles(id)),
-                    preview -> SelectionText.previewDeletion(preview, policy, attachments));
-            options.requireDeletionConfirmed();
-        }
         var choices = JsonObject.of("originals", policy, "attachments", attachments);
         return run(
                 options,
-                client -> follow(options, client, client.request(id, "delete", choices))
-                        .put("files", client.listFiles(id)),
+                client -> {
+                    guard.confirm(options, () -> {
+                        JsonObject preview = client.read(id).put("files", client.listFiles(id));
+                        SelectionText.previewDeletion(preview, policy, attachments)
+                                .forEach(options.terminal()::say);
+                        return preview;
+                    });
+                    return follow(options, client, client.request(id, "delete", choices))
+                            .put("files", client.listFiles(id));
+                },
                 SelectionText::report);
     }
 
@@ -194,9 +196,10 @@ public final class SelectCommand implements Callable<Integer> {
             GlobalOptions options,
             Function<SelectionClient, JsonObject> request,
             Function<JsonObject, List<String>> text) {
+        options.json |= shared.json;
         try (var lake = options.requireRunning()) {
             JsonObject reply = request.apply(new SelectionClient(lake));
-            if (options.json || shared.json) {
+            if (options.json) {
                 System.out.println(reply.encode());
             } else {
                 text.apply(reply).forEach(options.terminal()::say);
