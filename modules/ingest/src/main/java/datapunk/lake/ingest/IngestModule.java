@@ -163,8 +163,7 @@ public final class IngestModule implements LakeModule {
         var resumer = new ImportResumer(context, jobs, config.pollInterval());
         var rereadable =
                 new RereadableFinder(bus, config.readers(), SecretFilter.version(config.maskSecrets()), source);
-        var corrections =
-                new CorrectionVerticle(bus, rereadable, jobs, source, config.pollInterval(), config.corrects());
+        var corrections = new CorrectionVerticle(bus, rereadable, jobs, config.pollInterval(), config.corrects());
         return deploy(new GatherVerticle(bus, new BatchGatherer()))
                 .compose(_ -> deploy(new EnrichVerticle(bus, new Enricher(localityOfCell, CELL_CACHE_BITS))))
                 .compose(_ -> deploy(new TransformVerticle(bus, new Transformer(config.maskSecrets()))))

@@ -48,19 +48,6 @@ public final class RereadApi {
 
     private RereadApi() {}
 
-    /**
-     * A re-read that the lake starts by itself. It makes one for each import, and another only for other versions or
-     * when files have returned.
-     *
-     * @param versions names the versions of the readers and of the rules
-     * @param skipped the names of the files that it leaves alone; empty for one that is resumed
-     */
-    public record Attempt(String versions, Set<String> skipped) {
-        public Attempt {
-            skipped = Set.copyOf(skipped);
-        }
-    }
-
     /** See {@link #LACKS_AREAS}. */
     public record AreasLacking(boolean value) implements BusMessage {}
 
@@ -121,7 +108,7 @@ public final class RereadApi {
             readers = List.copyOf(readers);
         }
 
-        /** See {@link Attempt#versions}. */
+        /** See {@link StoreWriteApi.Attempt#versions}. */
         public String formatVersions() {
             return all + "/" + rules + "/" + masking;
         }

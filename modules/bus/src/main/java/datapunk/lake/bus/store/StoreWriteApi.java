@@ -224,10 +224,22 @@ public final class StoreWriteApi {
      * @param with kinds that the earlier import left out and this one does not
      * @param automatic set if the lake starts it by itself
      */
-    public record Reread(
-            UUID replaced, boolean acceptFewer, Set<SelectableKind> with, Optional<RereadApi.Attempt> automatic) {
+    public record Reread(UUID replaced, boolean acceptFewer, Set<SelectableKind> with, Optional<Attempt> automatic) {
         public Reread {
             with = Set.copyOf(with);
+        }
+    }
+
+    /**
+     * A re-read that the lake starts by itself. It makes one for each import, and another only for other versions or
+     * when files have returned.
+     *
+     * @param versions names the versions of the readers and of the rules
+     * @param skipped the names of the files that it leaves alone; empty for one that is resumed
+     */
+    public record Attempt(String versions, Set<String> skipped) {
+        public Attempt {
+            skipped = Set.copyOf(skipped);
         }
     }
 

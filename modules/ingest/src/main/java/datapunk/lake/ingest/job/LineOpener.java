@@ -17,7 +17,6 @@ import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.marks.MarkStore;
 import datapunk.lake.ingest.pipeline.InFlightWindow;
-import datapunk.lake.ingest.reread.EarlierDocuments;
 import datapunk.lake.ingest.sort.ItemSorter;
 import datapunk.lake.ingest.statement.StatementMappings;
 import datapunk.lake.ingest.transform.SecretFilter;

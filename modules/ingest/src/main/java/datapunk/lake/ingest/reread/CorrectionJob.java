@@ -13,7 +13,6 @@ import datapunk.lake.bus.store.repair.RepairApi;
 import datapunk.lake.bus.store.repair.RepairApi.Backlog;
 import datapunk.lake.bus.store.repair.RepairApi.Position;
 import datapunk.lake.ingest.job.ImportJobs;
-import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
@@ -49,7 +48,6 @@ final class CorrectionJob implements Runnable {
     private final Bus bus;
     private final RereadableFinder finder;
     private final ImportJobs jobs;
-    private final InputSource source;
     private final Duration pollInterval;
     private final Lock starting;
     private final Semaphore importsEnded = new Semaphore(0);
@@ -68,17 +66,10 @@ final class CorrectionJob implements Runnable {
     private record Turn(Owner owner, Deque<UUID> imports) {}
 
     /** The job holds the lock {@code starting} while it starts a re-read. */
-    CorrectionJob(
-            Bus bus,
-            RereadableFinder finder,
-            ImportJobs jobs,
-            InputSource source,
-            Duration pollInterval,
-            Lock starting) {
+    CorrectionJob(Bus bus, RereadableFinder finder, ImportJobs jobs, Duration pollInterval, Lock starting) {
         this.bus = bus;
         this.finder = finder;
         this.jobs = jobs;
-        this.source = source;
         this.pollInterval = pollInterval;
         this.starting = starting;
     }
@@ -116,7 +107,7 @@ final class CorrectionJob implements Runnable {
                 if (isRoundDue
                         || (awaitsEnd && hasImportEnded)
                         || System.nanoTime() - lastRound > ROUND_INTERVAL.toNanos()
-                        || (poll % POLLS_PER_LOOK == 0 && watched.stream().anyMatch(source::isAvailable))) {
+                        || (poll % POLLS_PER_LOOK == 0 && watched.stream().anyMatch(finder::isAvailable))) {
                     lastRound = System.nanoTime();
                     runRound();
                 }

@@ -9,7 +9,6 @@ import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.ingest.job.ImportJobs;
-import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -49,17 +48,12 @@ public final class CorrectionVerticle extends VerticleBase {
 
     /** With {@code runsJob} false, this process leaves the corrections to others. */
     public CorrectionVerticle(
-            Bus bus,
-            RereadableFinder finder,
-            ImportJobs jobs,
-            InputSource source,
-            Duration pollInterval,
-            boolean runsJob) {
+            Bus bus, RereadableFinder finder, ImportJobs jobs, Duration pollInterval, boolean runsJob) {
         this.bus = bus;
         this.finder = finder;
         this.jobs = jobs;
         this.runsJob = runsJob;
-        this.job = new CorrectionJob(bus, finder, jobs, source, pollInterval, starts.writeLock());
+        this.job = new CorrectionJob(bus, finder, jobs, pollInterval, starts.writeLock());
     }
 
     @Override

@@ -67,8 +67,12 @@ public final class RereadableFinder {
     }
 
     /** An attempt to re-read these files with today's readers. */
-    RereadApi.Attempt describeAttempt(Owner owner, OutdatedFiles files) {
-        return new RereadApi.Attempt(ask(owner, Optional.empty()).formatVersions(), files.skipped());
+    StoreWriteApi.Attempt describeAttempt(Owner owner, OutdatedFiles files) {
+        return new StoreWriteApi.Attempt(ask(owner, Optional.empty()).formatVersions(), files.skipped());
+    }
+
+    boolean isAvailable(StoreWriteApi.InputPath file) {
+        return source.isAvailable(file);
     }
 
     int masking() {

@@ -1,8 +1,8 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.RereadApi.Attempt;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.StoreWriteApi.Attempt;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;

@@ -102,8 +102,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(ExportApi.IMPORT_CORRECTIONS, this::importCorrections);
         answerDeletions(writer.deletions());
         answerFolders(writer.folders());
-        answerRereads(writer.rereads());
-        answerRepairs(writer.repairs());
+        answerCorrections(writer.rereads(), writer.repairs());
         answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,
@@ -120,7 +119,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    private void answerRereads(Rereads rereads) {
+    private void answerCorrections(Rereads rereads, Repairs repairs) {
         answerRead(RereadApi.LIST_OUTDATED, rereads::listOutdated);
         answerRead(RereadApi.LIST_STATEMENTS, rereads::listStatements);
         answerRead(RereadApi.LIST_INPUTS, rereads::listInputs);
@@ -129,9 +128,6 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(RereadApi.FIND_FOLDER, rereads::findFolder);
         answer(RereadApi.NOTE_MISSING, rereads::noteMissing);
         answer(RereadApi.POSTPONE, rereads::postpone);
-    }
-
-    private void answerRepairs(Repairs repairs) {
         answerRead(RepairApi.READ_BACKLOG, repairs::readBacklog);
         bus.answer(
                 RepairApi.REPLAY,

@@ -1,4 +1,4 @@
-package datapunk.lake.ingest.reread;
+package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.FileLine;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The contents in which an earlier import found documents, when its files are read again. If all files of such a content have
  * readers now, nothing enters it any more. It has to end empty then, or the lake would keep them as documents too.
  */
-public final class EarlierDocuments {
+final class EarlierDocuments {
     /** The media in an office file or a Wallet pass that was unpacked like an archive. It is read as one file now. */
     private static final Pattern EMBEDDED =
             Pattern.compile("(?i)\\.((doc|xls|ppt)[xm]|od[tsp]|epub|pkpass)!/\\* \\((photo|video|sound)\\)$");
@@ -21,7 +21,7 @@ public final class EarlierDocuments {
     private EarlierDocuments() {}
 
     /** These contents. @param ledger of the earlier import @param version of all readers of today together */
-    public static List<ContentInfo> of(Ledger ledger, int version) {
+    static List<ContentInfo> of(Ledger ledger, int version) {
         Stream<ContentInfo> documents = ledger.files().stream()
                 .filter(line -> line.observations().containsKey(ObservationKind.DOCUMENT.code()))
                 .map(line -> info(line, line.format(), version))
