@@ -72,7 +72,8 @@ class CliIT {
             assertEquals(0, commandResult.code(), commandResult::toString);
             assertEquals(1, commandResult.out().lines().count());
             JsonObject line = commandResult.json();
-            assertEquals(Set.of("import", "seconds", "inputs", "files"), line.fieldNames());
+            assertEquals(Set.of("import", "seconds", "inputs", "gained", "files"), line.fieldNames());
+            assertEquals(JsonObject.of("point", 2), line.getJsonObject("gained").getJsonObject("counts"));
             assertEquals("kept", line.getJsonArray("inputs").getJsonObject(0).getString("state"));
             JsonObject file = line.getJsonArray("files").getJsonObject(0);
             assertTrue(file.fieldNames().containsAll(LINE), file::encode);

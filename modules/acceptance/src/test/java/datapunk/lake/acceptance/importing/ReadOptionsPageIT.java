@@ -54,8 +54,9 @@ class ReadOptionsPageIT extends BrowserTestCase {
             session.awaitText("Import options: Month/day/year, Asia/Tokyo");
             session.page
                     .locator("[data-testid=ledger] h2")
-                    .getByText("1 point,")
+                    .getByText("Nothing new. The files have other details")
                     .waitFor();
+            session.byTestId("ledger").locator(".years svg").waitFor();
         }
         try (LakeClient client = lake.newClient()) {
             assertEquals("2021-03-04T03:00:00Z", client.summary().getString("first"));
