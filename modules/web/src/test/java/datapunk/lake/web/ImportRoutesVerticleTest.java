@@ -151,8 +151,9 @@ class ImportRoutesVerticleTest {
                         new RemoveKinds(WebRig.ANNA, Optional.of(WebRig.IMPORT), mail),
                         new RemoveKinds(WebRig.ANNA, Optional.empty(), mail)),
                 rig.removed);
-        Reply unknown = rig.send(HttpMethod.DELETE, "/api/kinds/mails", ANNA, Buffer.buffer());
+        Reply unknown = rig.send(HttpMethod.DELETE, "/api/kinds/calendar", ANNA, Buffer.buffer());
         assertEquals("kind-unknown", unknown.json().getString("code"));
+        assertTrue(unknown.json().getString("detail").contains("posts, appointments, contacts, web"));
     }
 
     @Test
