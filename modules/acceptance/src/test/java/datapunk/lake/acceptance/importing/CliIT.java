@@ -161,8 +161,10 @@ class CliIT {
                 String link = program.run("link", "--json").json().getString("url");
                 assertTrue(link.matches("http://localhost:" + port + "/#code=[\\w-]{22}"), link);
                 String imported = program.run("import", good().toString()).out();
+                // An import that takes more than two seconds prints its progress first.
                 assertTrue(
-                        imported.strip()
+                        imported.replaceAll("(?m)^[░█].*", "")
+                                .strip()
                                 .startsWith(
                                         "Imported 2 points.\n  Rejected 1 record (latitude-out-of-range) in good.json.\n"),
                         imported);
