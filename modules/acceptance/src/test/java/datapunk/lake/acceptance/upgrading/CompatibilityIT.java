@@ -95,7 +95,7 @@ class CompatibilityIT {
             JsonObject released = readExport(release.export());
             assertEquals(5, released.size(), released.fieldNames()::toString);
             List<String> changes = new ArrayList<>();
-            compare("export", released, readExport(again), true, changes);
+            compare("export", released, readExport(again), changes);
             assertEquals(List.of(), changes);
             RecordedRelease.checkRemovedMessages(URI.create(lake.url()), lake.localKey(), folder);
         }
@@ -136,24 +136,19 @@ class CompatibilityIT {
         for (Path recorded : files(release.resolve("responses"))) {
             List<String> lines = Files.readAllLines(recorded);
             String request = lines.getFirst();
-            compare(request, new JsonObject(lines.getLast()), new JsonObject(get(request)), true, changes);
+            compare(request, new JsonObject(lines.getLast()), new JsonObject(get(request)), changes);
         }
         return changes;
     }
 
     /** Fields may be added, and a generation may differ. With {@code values}, all other values must be equal. */
-    static void compare(String at, Object released, Object now, boolean values, List<String> changes) {
+    static void compare(String at, Object released, Object now, List<String> changes) {
         if (released instanceof JsonObject fields && now instanceof JsonObject current) {
             for (String name : fields.fieldNames()) {
                 if (!current.containsKey(name)) {
                     changes.add(at + "." + name + " is gone");
-                } else {
-                    compare(
-                            at + "." + name,
-                            fields.getValue(name),
-                            current.getValue(name),
-                            values && !name.equals("generation"),
-                            changes);
+                } else if (!name.equals("generation")) {
+                    compare(at + "." + name, fields.getValue(name), current.getValue(name), changes);
                 }
             }
         } else if (released instanceof JsonArray list && now instanceof JsonArray current) {
@@ -161,9 +156,9 @@ class CompatibilityIT {
                 changes.add(at + " had " + list.size() + " elements and has " + current.size());
             }
             for (int i = 0; i < Math.min(list.size(), current.size()); i++) {
-                compare(at + "[" + i + "]", list.getValue(i), current.getValue(i), values, changes);
+                compare(at + "[" + i + "]", list.getValue(i), current.getValue(i), changes);
             }
-        } else if (values && !Objects.equals(released, now)) {
+        } else if (!Objects.equals(released, now)) {
             changes.add(at + " was " + released + " and is " + now);
         }
     }

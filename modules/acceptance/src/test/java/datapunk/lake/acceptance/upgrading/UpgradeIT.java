@@ -212,7 +212,7 @@ class UpgradeIT {
                 var view = new JsonObject(Files.readString(release.folder().resolve("shared.json")))
                         .put("expires", LINK_EXPIRY);
                 List<String> changes = new ArrayList<>();
-                CompatibilityIT.compare("view", view, MemberLake.json(200, release.openShareLink(url)), true, changes);
+                CompatibilityIT.compare("view", view, MemberLake.json(200, release.openShareLink(url)), changes);
                 assertEquals(List.of(), changes);
                 RecordedRelease.checkRemovedMessages(url, lake.localKey(), folder);
             }
