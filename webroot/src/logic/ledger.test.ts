@@ -78,6 +78,8 @@ describe('reading again', () => {
   test('the import that took the place of others stands for them', () =>
     expect(ids([ledger({ id: 'c', replaces: 'b' }), ledger({ id: 'x' }), ledger({ id: 'b', replaces: 'a', status: 'replaced' }), ledger({ id: 'a', status: 'replaced' })])).toEqual(['c < b < a', 'x']))
   test('an import that still stands is not folded away', () => expect(ids([ledger({ id: 'b', replaces: 'a' }), ledger({ id: 'a' })])).toEqual(['b', 'a']))
+  test('an automatic re-read that gave way is not listed', () =>
+    expect(ids([ledger({ id: 'c', replaces: 'a' }), ledger({ id: 'b', replaces: 'a', status: 'replaced', automatic: true }), ledger({ id: 'a', status: 'replaced' })])).toEqual(['c < a']))
   test('undone imports are not listed, nor those that they replaced', () =>
     expect(ids([ledger({ id: 'b', replaces: 'a', status: 'undone' }), ledger({ id: 'a', status: 'replaced' }), ledger({ id: 'c', status: 'undone' }), ledger({ id: 'd' })])).toEqual(['d']))
   test('what a newer reading found less of is told in words', () =>

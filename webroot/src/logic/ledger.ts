@@ -86,7 +86,10 @@ export interface FoldedImport {
 }
 
 /** Folds imports whose files were read again under the import that has done so. So nothing counts twice. Undone imports are dropped. */
-export function foldReplaced(ledgers: Ledger[]): FoldedImport[] {
+export function foldReplaced(all: Ledger[]): FoldedImport[] {
+  const replacedIds = new Set(all.map((l) => l.replaces))
+  // An automatic re-read that gave way to the user was begun again, and has left nothing of its own.
+  const ledgers = all.filter((l) => !(l.automatic && l.status === 'replaced' && !replacedIds.has(l.id)))
   const replacedBy = new Map(ledgers.map((l) => [l.replaces, l]))
   const isFolded = (l: Ledger): boolean => l.status === 'replaced' && replacedBy.has(l.id)
   const earlier = (l: Ledger): Ledger[] => {

@@ -200,7 +200,8 @@ public final class IngestModule implements LakeModule {
     private void report(ImportJobs jobs, CorrectionVerticle corrections) {
         Optional<String> problem = jobs.waitingFor()
                 .map(what -> "An import is waiting: " + what + ". It will resume automatically.")
-                .or(() -> mover.problem().map(why -> "Uploaded files cannot be stored. " + why));
+                .or(() -> mover.problem().map(why -> "Uploaded files cannot be stored. " + why))
+                .or(corrections::findProblem);
         int remaining = mover.remaining();
         int outdated = corrections.countRemaining();
         String ready = "Ready to import."

@@ -137,6 +137,8 @@ class CorrectionIT {
             lake.load(changed);
             UUID id = lake.load(cancelled).id();
             database.execute("update import set status = 'cancelled' where id = '" + id + "'");
+            id = lake.load(writeDiary("moved.txt", 10)).id();
+            database.execute("update import set place = 'moved' where id = '" + id + "'");
             lake.load(reduced);
         }
         List<String> before = RealLake.readingHashes(database);
@@ -148,8 +150,8 @@ class CorrectionIT {
             RereadableImports state = awaitCorrected(lake);
 
             assertEquals(List.of(fewer.id()), state.unconfirmed());
-            assertEquals(2, state.imports().size(), "the user may still ask for the other two");
-            assertEquals("done cancelled replaced done", listStatuses());
+            assertEquals(3, state.imports().size(), "the user may still ask for the others");
+            assertEquals("done cancelled done replaced done", listStatuses());
             assertEquals(before, RealLake.readingHashes(database));
         }
     }

@@ -141,7 +141,7 @@ class CompatibilityIT {
         return changes;
     }
 
-    /** Fields may be added, and a generation may differ. With {@code values}, all other values must be equal. */
+    /** Fields may be added, and a generation may differ. All other values must be equal. */
     static void compare(String at, Object released, Object now, List<String> changes) {
         if (released instanceof JsonObject fields && now instanceof JsonObject current) {
             for (String name : fields.fieldNames()) {

@@ -136,7 +136,7 @@ public final class RereadApi {
      * An import with outdated readings.
      *
      * @param inputs its files, without those that the user has dropped
-     * @param changed the paths of those that are known to have other content now
+     * @param changed the paths of those that have other content now, or belong to another machine
      * @param ended when it ended, in UTC milliseconds; empty if it has not, or if the user has cancelled it
      * @param skipped how many files the attempt with these versions has left alone; empty if there was none
      * @param hasFailed whether that attempt has failed

@@ -45,6 +45,9 @@ final class CorrectionJob implements Runnable {
     /** They are looked for at every so many polls. */
     private static final int POLLS_PER_LOOK = 5;
 
+    /** A repair that has failed is tried again at every so many polls. */
+    private static final int POLLS_PER_RETRY = 30;
+
     private final Bus bus;
     private final RereadableFinder finder;
     private final ImportJobs jobs;
@@ -59,6 +62,7 @@ final class CorrectionJob implements Runnable {
     /** Whether the round has passed over an account that was being re-read. */
     private boolean awaitsEnd;
 
+    private volatile boolean hasRepairFailed;
     private volatile boolean isStopped;
     private volatile int remaining;
 
@@ -99,6 +103,10 @@ final class CorrectionJob implements Runnable {
         return remaining;
     }
 
+    boolean hasRepairFailed() {
+        return hasRepairFailed;
+    }
+
     @Override
     public void run() {
         long lastRound = System.nanoTime();
@@ -110,6 +118,9 @@ final class CorrectionJob implements Runnable {
                         || (poll % POLLS_PER_LOOK == 0 && watched.stream().anyMatch(finder::isAvailable))) {
                     lastRound = System.nanoTime();
                     runRound();
+                }
+                if (hasRepairFailed && poll % POLLS_PER_RETRY == 0) {
+                    requestRepairs();
                 }
                 repairIfDue();
             } catch (FaultException e) {
@@ -157,12 +168,16 @@ final class CorrectionJob implements Runnable {
     private void repairIfDue() {
         if (areRepairsDue) {
             areRepairsDue = false;
-            listOwners().forEach(this::repair);
+            boolean hasFailed = false;
+            for (Owner owner : listOwners()) {
+                hasFailed |= !repair(owner);
+            }
+            hasRepairFailed = hasFailed;
         }
     }
 
-    /** A failure in one account must not keep the others waiting. */
-    private void repair(Owner owner) {
+    /** Returns false after a failure, which must not keep the other accounts waiting. */
+    private boolean repair(Owner owner) {
         try {
             Backlog backlog = finder.readBacklog(owner);
             boolean hasReplays = backlog.hasReplays();
@@ -177,9 +192,11 @@ final class CorrectionJob implements Runnable {
                 var next = new RepairApi.MaskStored(owner, finder.masking(), SecretFilter::maskStored, position.get());
                 position = bus.ask(RepairApi.MASK, next).await().upTo();
             }
+            return true;
         } catch (FaultException e) {
             LOG.warning(() -> "event=repair-failed account=" + owner.shard() + " reason="
                     + e.fault().code());
+            return false;
         }
     }
 

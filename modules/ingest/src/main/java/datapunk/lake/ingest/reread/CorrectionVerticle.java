@@ -83,6 +83,14 @@ public final class CorrectionVerticle extends VerticleBase {
         return job.countRemaining();
     }
 
+    /** A sentence for the health report if stored data cannot be repaired. */
+    public Optional<String> findProblem() {
+        return job.hasRepairFailed()
+                ? Optional.of(
+                        "Stricter rules could not be applied to stored data, so API keys wait. See the server log.")
+                : Optional.empty();
+    }
+
     private Future<Done> requireCorrected(Owner owner) {
         long now = System.nanoTime();
         Long last = checked.get(owner);

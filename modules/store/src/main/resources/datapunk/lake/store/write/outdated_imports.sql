@@ -1,6 +1,8 @@
 -- See RereadApi.OutdatedImport. The first value names the current versions.
 select i.id, import_inputs.given,
-       array(select key from jsonb_each_text(i.in_place) where value = 'changed'),
+       array(select key from jsonb_each_text(i.in_place) where value = 'changed'
+             -- The paths of an account that has moved here are those of another machine.
+             union select path from jsonb_to_recordset(i.given) g(path text) where i.place = 'moved'),
        case when i.status in ('done', 'failed') then (extract(epoch from i.finished) * 1000)::bigint end,
        case when i.attempt = a.versions then i.attempt_skipped end,
        coalesce(latest.status = 'failed', false),
