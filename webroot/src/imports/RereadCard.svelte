@@ -10,8 +10,6 @@
   import { w } from '../words'
 
   /** Shows how far the lake is with updating earlier imports, and what it needs the user for. */
-  let { isDismissible = false }: { isDismissible?: boolean } = $props()
-
   const s = w.rereads
   const NAMES = 5
   const POLL_MILLIS = 2000
@@ -25,7 +23,7 @@
   const current = $derived(imports.automatic)
   const summary = $derived(found && summariseRereads(found, current?.progress, imports.running.map(({ ledger }) => ledger?.replaces)))
   const isPaused = $derived((current?.progress?.status ?? current?.ledger?.status) === 'paused')
-  const showsNotices = $derived(!!summary?.noticeKey && !(isDismissible && dismissed === summary.noticeKey))
+  const showsNotices = $derived(!!summary?.noticeKey && dismissed !== summary.noticeKey)
 
   $effect(() => {
     void [imports.endings, polls]
@@ -44,6 +42,8 @@
       clearTimeout(timer)
     }
   })
+
+  const abridge = (names: string[]): string => names.slice(0, NAMES).join(', ') + (names.length > NAMES ? s.andMore(names.length - NAMES) : '')
 
   async function change(work: () => Promise<void>) {
     isChanging = true
@@ -79,12 +79,13 @@
         <b>{s.needsYou}</b>
       {/if}
       {#if showsNotices}
-        {#if summary.missing.length}<p class="dim">{s.missing(summary.missing.slice(0, NAMES), Math.max(0, summary.missing.length - NAMES))}</p>{/if}
+        {#if summary.awaited.length}<p class="dim">{s.awaited(abridge(summary.awaited))}</p>{/if}
+        {#if summary.gone.length}<p class="dim">{s.gone(abridge(summary.gone))}</p>{/if}
         {#if found.unconfirmed[0]}<p class="dim">{s.unconfirmed(found.unconfirmed.length)} <a class="link" href={href('add', found.unconfirmed[0])}>{s.review}</a></p>{/if}
         {#if summary.offered.length}
           <p class="dim">{s.offered(summary.offered.length)} <button class="link" disabled={isChanging} onclick={() => change(rereadOffered)}>{w.add.readAgain}</button></p>
         {/if}
-        {#if isDismissible}<button class="link" onclick={dismiss}>{s.dismiss}</button>{/if}
+        <button class="link" onclick={dismiss}>{s.dismiss}</button>
       {/if}
     </div>
   </section>

@@ -10,8 +10,10 @@ interface RereadSummary {
   percent: number
   /** The imports that it re-reads only if the user asks. */
   offered: Rereadable['imports']
-  /** The names of the files that it waits for. */
-  missing: string[]
+  /** The paths at which it waits for files. */
+  awaited: string[]
+  /** The names of the files that cannot return. */
+  gone: string[]
   /** Identifies what needs the user; empty if nothing does. */
   noticeKey: string
 }
@@ -27,7 +29,8 @@ export function summariseRereads(found: Rereadable, running: Progress | undefine
     total,
     percent: total ? Math.floor((100 * done) / total) : 0,
     offered: waiting.filter(({ available }) => available),
-    missing: [...new Set(waiting.flatMap(({ missing }) => missing.map(fileName)))],
+    awaited: [...new Set(waiting.flatMap(({ awaited }) => awaited))],
+    gone: [...new Set(waiting.flatMap(({ missing, awaited }) => (awaited.length ? [] : missing.map(fileName))))],
     noticeKey: [...waiting.map(({ id }) => id), ...found.unconfirmed].join(),
   }
 }

@@ -65,7 +65,7 @@
     </section>
 
     <div class="beside">
-      <RereadCard isDismissible />
+      <RereadCard />
       <Checklist />
       <section data-testid="next-appointments">
         <h2>{s.appointments}{#if lake.summary?.features['event']}<a class="link" href="#/browse/appointments">{s.all}</a>{/if}</h2>

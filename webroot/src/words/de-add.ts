@@ -285,7 +285,7 @@ export const add: typeof import('./en-add').add = {
   notRead: (what) => `Import fehlgeschlagen: ${what}`,
   nothingNew: 'Alle Datensätze waren bereits importiert.',
   nothingGained: 'Nichts Neues.',
-  onlyDetails: 'Die Dateien enthalten andere Angaben zu dem, was bereits importiert war.',
+  onlyDetails: 'Dein Lake wurde aktualisiert. Keine Seite hat mehr Einträge als zuvor.',
   nothingFound: 'Keine Datensätze gefunden.',
   nothingLost: 'Keine Fehler.',
   leftOut: (n) => `${records(n)} abgelehnt.`,

@@ -286,7 +286,7 @@ export const add = {
   notRead: (what: string) => `Could not import ${what}`,
   nothingNew: 'All records were already imported.',
   nothingGained: 'Nothing new.',
-  onlyDetails: 'The files have other details of what was already imported.',
+  onlyDetails: 'Your lake was updated. No page has more items than before.',
   nothingFound: 'No records found.',
   nothingLost: 'No errors.',
   leftOut: (n: number) => `${plural(n, 'record')} rejected.`,

@@ -29,6 +29,9 @@ final class ContentDispatcher {
     private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
 
     private static final Set<String> MEDIA_FORMATS = Set.of("photo", "video", "sound", "xmp-sidecar");
+    /** They say which photos the user has hidden, so they are read even where documents are unwanted. */
+    private static final Set<String> PHOTO_LISTS = Set.of("icloud-photo-details", "icloud-albums");
+
     private static final Outcome SKIPPED = new Outcome.Skipped();
     private final FormatReaders readers;
     private final ContentVisitor visitor;
@@ -120,15 +123,29 @@ final class ContentDispatcher {
     private Optional<FormatReader> chooseReader(String path, long size, ContentHead head, ArchiveLevel level) {
         return statements
                 .chooseReader(readers.find(head, lastReader), path, head, level)
-                .filter(reader -> !level.isAmongOthers() || !staysDocument(reader, path, size, head))
+                .map(reader -> staysDocument(reader, path, size, head, level)
+                        ? readers.lastResort().orElse(reader)
+                        : reader)
                 .or(() -> level.isAmongOthers() || statements.isPossibleWorkbook(path, head)
                         ? readers.lastResort()
                         : readers.findLastResort(head));
     }
 
     /** Photos and their sidecars take over the marks of their documents instead. */
-    private boolean staysDocument(FormatReader reader, String path, long size, ContentHead head) {
-        return !MEDIA_FORMATS.contains(reader.format()) && visitor.isRemovedDocument(path, size, head);
+    private boolean staysDocument(FormatReader reader, String path, long size, ContentHead head, ArchiveLevel level) {
+        if (MEDIA_FORMATS.contains(reader.format())) {
+            return false;
+        }
+        return (!PHOTO_LISTS.contains(reader.format()) && visitor.isLeftOutAsDocuments(reader.format()))
+                || ((level.isAmongOthers() || !visitor.isRequested()) && visitor.isRemovedDocument(path, size, head));
+    }
+
+    private void noteUnconverted(String path, long size, ContentHead head, Sink sink) {
+        if (visitor.isRemovedDocument(path, size, head)
+                && readers.find(head.named(path), Optional.empty()).isPresent()) {
+            sink.assumed(
+                    "Files that you hid or deleted as documents were not converted. To convert them, restore them and re-read the import.");
+        }
     }
 
     private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
@@ -151,12 +168,7 @@ final class ContentDispatcher {
             if (reader.isLastResort() && begun.isPresent()) {
                 readers.wrongExport(in.head()).ifPresent(begun.get()::assumed);
                 statements.propose(reader, path, in.head(), begun.get());
-                if (visitor.isRemovedDocument(path, size, in.head())
-                        && readers.find(in.head().named(path), Optional.empty()).isPresent()) {
-                    begun.get()
-                            .assumed(
-                                    "Files that you hid or deleted as documents were not converted. To convert them, restore them and re-read the import.");
-                }
+                noteUnconverted(path, size, in.head(), begun.get());
             }
             begun.flatMap(sink -> folder.get().end(read(folder.get().info(), reader, content.with(options), in, sink)))
                     .ifPresent(why -> level.addProblem(path, why));
@@ -171,6 +183,9 @@ final class ContentDispatcher {
                 Optional.empty(),
                 Optional.empty());
         Optional<Sink> sink = visitor.enter(info);
+        if (reader.isLastResort() && sink.isPresent()) {
+            noteUnconverted(path, size, in.head(), sink.get());
+        }
         boolean isStatement = sink.isPresent() && statements.propose(reader, path, in.head(), sink.get());
         if (reader.isLastResort() && sink.isPresent() && !isStatement && StatementTables.hasTableName(path)) {
             readers.describeMissing(in.head().named(path))

@@ -44,6 +44,16 @@ public interface ContentVisitor {
         return false;
     }
 
+    /** Whether the files of this format were left out as documents, and the user has not asked for them since. */
+    default boolean isLeftOutAsDocuments(String format) {
+        return false;
+    }
+
+    /** Whether the user has handed in the file, rather than the lake reading it again by itself. */
+    default boolean isRequested() {
+        return true;
+    }
+
     /**
      * The content has been read, skipped or given up. A whole folder is left at the end of its archive, after contents that
      * were entered later. A folder outside of archives is entered and left anew with each of its files.

@@ -9,8 +9,10 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.RereadableImport;
 import datapunk.lake.bus.ingest.IngestApi.RereadableImports;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Status;
+import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.model.ObservationKind;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -114,9 +117,9 @@ class CorrectionIT {
             lake.awaitEnd();
             lake.awaitEnd();
             assertEquals(
-                    List.of(List.of("diary.txt")),
+                    List.of(List.of(onDisk.toString())),
                     describe(lake).imports().stream()
-                            .map(RereadableImport::missing)
+                            .map(RereadableImport::awaited)
                             .toList());
 
             Files.move(unplugged, folder.resolve("disk"));
@@ -213,6 +216,34 @@ class CorrectionIT {
                     "494 points, 0 stays, 2 edits",
                     database.queryText("select (select count(*) from fix) || ' points, ' || (select count(*) from item)"
                             + " || ' stays, ' || count(*) || ' edits' from correction"));
+        }
+    }
+
+    @Test
+    void aFileThatTheUserRemovedAsADocumentDoesNotReturnAsAnotherKind() throws Exception {
+        Path hidden = writeDiary("hidden.txt", 11);
+        Path removed = folder.resolve("removed.zip");
+        DiaryReader.zipOfSmallFiles(removed, DiaryReader.diary(12, LINES), LINES);
+        RemovalApi.Selection marked;
+        try (var lake = new RealLake(database, DiaryReader.readersOfEverything(0), Clock.systemUTC())) {
+            Optional<UUID> id = Optional.of(lake.load(removed).id());
+            lake.ask(
+                    IngestApi.REMOVE_KINDS,
+                    new IngestApi.RemoveKinds(RealLake.OWNER, id, Set.of(ObservationKind.DOCUMENT)));
+            lake.load(hidden);
+            var item = new ItemId(ItemId.NO_TIME, UUID.fromString(database.queryText("select id from item")));
+            marked = new RemovalApi.Selection(RealLake.OWNER, List.of(item), ZoneOffset.UTC);
+            lake.ask(RemovalApi.HIDE, marked);
+        }
+        try (var lake = start(DiaryReader.readersOfEverything(2))) {
+            lake.awaitEnd();
+            lake.awaitEnd();
+            assertEquals("replaced replaced done done", listStatuses());
+            assertEquals("0", database.queryText("select count(*) from fix"));
+
+            lake.ask(RemovalApi.RESTORE, marked);
+            assertEquals(List.of(), awaitCorrected(lake).imports());
+            assertEquals("594", database.queryText("select count(*) from fix"), "it is read once it is shown again");
         }
     }
 

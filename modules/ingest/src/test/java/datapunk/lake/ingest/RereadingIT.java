@@ -144,7 +144,7 @@ class RereadingIT {
         }
         try (var lake = lake(database, 1)) {
             assertEquals(
-                    List.of(new RereadableImport(packed, List.of("diary.zip!/diary.txt"), List.of(), true)),
+                    List.of(new RereadableImport(packed, List.of("diary.zip!/diary.txt"), List.of(), List.of(), true)),
                     rereadable(lake));
             packed = reread(lake, packed, false).id();
             plain = lake.load(file).id();
@@ -186,7 +186,7 @@ class RereadingIT {
         }
         try (var lake = new RealLake(database, DiaryReader.readersOfEverything(2), Clock.systemUTC())) {
             assertEquals(
-                    List.of(new RereadableImport(id, List.of("all.zip!/* (document)"), List.of(), true)),
+                    List.of(new RereadableImport(id, List.of("all.zip!/* (document)"), List.of(), List.of(), true)),
                     rereadable(lake));
             reread(lake, id, false);
 

@@ -10222,12 +10222,13 @@ components:
           type: array
           items:
             type: object
-            required: [id, paths, available, missing, automatic]
+            required: [id, paths, available, missing, awaited, automatic]
             properties:
               id: {type: string, format: uuid}
               paths: {type: array, items: {type: string}}
               available: {type: boolean, description: Whether all original files are still available.}
               missing: {type: array, items: {type: string}, description: Names of the missing original files.}
+              awaited: {type: array, items: {type: string}, description: The imported paths at which some of them may return.}
               automatic: {type: boolean, description: 'Whether the lake is re-reading it by itself, or is going to.'}
     Rejects:
       type: object

@@ -67,10 +67,10 @@ public final class LedgerSummary {
                             : "");
         }
         long updates = ledger.getLong("stored", 0L) + ledger.getLong("superseded", 0L);
-        return "Nothing new was imported. "
-                + (updates == 0
-                        ? "The lake already had " + found + "."
-                        : "Read " + found + ", with other details of what the lake already had.");
+        // A newer export can add one photo and hide another.
+        return updates == 0
+                ? "Nothing new was imported. The lake already had " + found + "."
+                : "Updated the lake from " + found + ". No page has more items than before.";
     }
 
     private void addArrivals() {

@@ -236,12 +236,15 @@ public final class IngestApi {
      *
      * @param paths these files, as shown to people
      * @param missing names of those of its files that are not where they were
+     * @param awaited the imported paths at which some of these may return
      * @param automatic whether the lake is re-reading it by itself, or is going to
      */
-    public record RereadableImport(UUID id, List<String> paths, List<String> missing, boolean automatic) {
+    public record RereadableImport(
+            UUID id, List<String> paths, List<String> missing, List<String> awaited, boolean automatic) {
         public RereadableImport {
             paths = List.copyOf(paths);
             missing = List.copyOf(missing);
+            awaited = List.copyOf(awaited);
         }
 
         /** Whether all of its files are where they were. */

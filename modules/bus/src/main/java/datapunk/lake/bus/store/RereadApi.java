@@ -136,7 +136,8 @@ public final class RereadApi {
      * An import with outdated readings.
      *
      * @param inputs its files, without those that the user has dropped
-     * @param changed the paths of those that have other content now, or belong to another machine
+     * @param dropped the names of those
+     * @param changed the paths of the files that have other content now, or belong to another machine
      * @param ended when it ended, in UTC milliseconds; empty if it has not, or if the user has cancelled it
      * @param skipped how many files the attempt with these versions has left alone; empty if there was none
      * @param hasFailed whether that attempt has failed
@@ -144,6 +145,7 @@ public final class RereadApi {
      */
     public record OutdatedImport(
             List<InputPath> inputs,
+            List<String> dropped,
             Set<String> changed,
             OptionalLong ended,
             OptionalInt skipped,
@@ -151,6 +153,7 @@ public final class RereadApi {
             boolean isRereading) {
         public OutdatedImport {
             inputs = List.copyOf(inputs);
+            dropped = List.copyOf(dropped);
             changed = Set.copyOf(changed);
         }
     }
@@ -161,8 +164,11 @@ public final class RereadApi {
         READER,
         /** Only the masking has, and is stricter now. */
         STRICTER_MASKING,
-        /** Only the masking has, and reading it again would reveal something. */
-        LOOSER_MASKING
+        /**
+         * Reading it again would add what the user has to decide on: unmasked secrets, a deletion that was taken back, or
+         * records that lay in the future.
+         */
+        USER
     }
 
     /**

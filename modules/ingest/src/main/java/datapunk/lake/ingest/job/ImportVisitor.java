@@ -83,6 +83,12 @@ final class ImportVisitor implements ContentVisitor {
 
         /** Returns unless the import was cancelled. @throws Cancellation.CancelledException if it was */
         void throwIfCancelled();
+
+        /** See {@link ContentVisitor#isLeftOutAsDocuments}. */
+        boolean isLeftOutAsDocuments(String format);
+
+        /** See {@link ContentVisitor#isRequested}. */
+        boolean isRequested();
     }
 
     private record OpenContent(ContentInfo info, @Nullable ContentSink sink) {}
@@ -164,6 +170,16 @@ final class ImportVisitor implements ContentVisitor {
     public boolean isRemovedDocument(String path, long size, ContentHead head) {
         Set<UUID> removed = lines.marks().readSummary().documents();
         return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
+    }
+
+    @Override
+    public boolean isLeftOutAsDocuments(String format) {
+        return lines.isLeftOutAsDocuments(format);
+    }
+
+    @Override
+    public boolean isRequested() {
+        return lines.isRequested();
     }
 
     static boolean isArchive(ContentInfo info) {

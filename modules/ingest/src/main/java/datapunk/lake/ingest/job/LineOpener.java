@@ -2,6 +2,7 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
@@ -22,6 +23,7 @@ import datapunk.lake.ingest.statement.StatementMappings;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.Validator;
+import datapunk.lake.model.ObservationKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +54,8 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
     private final Map<String, ReadOptions> options = new HashMap<>();
     /** The user's options that no reader has supported so far. */
     private final Set<String> unused;
+
+    private final Set<String> earlierFormats = new HashSet<>();
 
     private int ordinal;
     private boolean renumbered;
@@ -209,12 +213,24 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
         }
     }
 
-    /** What an earlier reading of these files kept as documents; nothing unless they are read again. */
+    /** Reads the report of the import that is read again, if any, and returns what that one kept as documents. */
     List<ContentInfo> earlierDocuments() {
-        return request.reread()
-                .map(reread -> new StoreApi.ReadImport(request.owner(), reread.replaced()))
-                .map(earlier -> retrier.ask(() -> context.bus().ask(StoreApi.READ_IMPORT, earlier)))
-                .map(ledger -> EarlierDocuments.of(ledger, readersVersion))
+        Optional<Ledger> earlier = request.reread()
+                .map(reread -> ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(request.owner(), reread.replaced())));
+        earlier.ifPresent(ledger -> ledger.files().forEach(line -> earlierFormats.add(line.format())));
+        return earlier.map(ledger -> EarlierDocuments.of(ledger, readersVersion))
                 .orElse(List.of());
+    }
+
+    @Override
+    public boolean isLeftOutAsDocuments(String format) {
+        return !isRequested()
+                && request.without().contains(ObservationKind.DOCUMENT)
+                && !earlierFormats.contains(format);
+    }
+
+    @Override
+    public boolean isRequested() {
+        return !request.isAutomatic();
     }
 }

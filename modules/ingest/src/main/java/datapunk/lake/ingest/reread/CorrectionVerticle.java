@@ -58,7 +58,7 @@ public final class CorrectionVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        bus.answer(IngestApi.LIST_REREADABLE, asked -> block(() -> finder.describe(asked.owner())));
+        bus.answer(IngestApi.LIST_REREADABLE, asked -> block(() -> describe(asked.owner())));
         bus.answer(IngestApi.REQUIRE_CORRECTED, asked -> requireCorrected(asked.owner()));
         bus.subscribe(IngestApi.FINISHED, _ -> job.onImportEnded());
         bus.subscribe(AccountApi.UNFENCED, account -> {
@@ -76,6 +76,15 @@ public final class CorrectionVerticle extends VerticleBase {
     public Future<?> stop() {
         job.stop();
         return Future.succeededFuture();
+    }
+
+    /** An import can become outdated between two rounds, such as when a hidden document is shown again. */
+    private IngestApi.RereadableImports describe(Owner owner) {
+        IngestApi.RereadableImports found = finder.describe(owner);
+        if (found.keysWait() || found.imports().stream().anyMatch(IngestApi.RereadableImport::automatic)) {
+            job.requestRound();
+        }
+        return found;
     }
 
     /** How many imports this process has yet to re-read. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The outdated readings of one import, and the state of its files.
@@ -46,8 +47,9 @@ record OutdatedFiles(
                 && skipped.size() < stored.skipped().orElse(Integer.MAX_VALUE)
                 && stored.inputs().stream().anyMatch(input -> !skipped.contains(input.name()))
                 && readings.stream()
-                        .anyMatch(reading -> reading.cause() != Cause.LOOSER_MASKING
-                                && !skipped.contains(findFileName(reading.path())));
+                        .anyMatch(reading -> reading.cause() != Cause.USER
+                                && !skipped.contains(findFileName(reading.path()))
+                                && !stored.dropped().contains(findFileName(reading.path())));
     }
 
     /** Whether files have gone while the last attempt was reading them. */
@@ -57,17 +59,38 @@ record OutdatedFiles(
 
     /** Whether the user should know of it. Stricter masking is applied without the files, so it does not need them. */
     boolean isWorthListing() {
-        return readings.stream().anyMatch(reading -> reading.cause() != Cause.STRICTER_MASKING)
-                || (!stored.inputs().isEmpty() && missing.isEmpty())
-                || isDue();
+        return isAutomatic() || readings.stream().anyMatch(reading -> reading.cause() != Cause.STRICTER_MASKING);
+    }
+
+    private boolean isAutomatic() {
+        return isDue() || stored.isRereading();
     }
 
     RereadableImport describe() {
         List<String> paths = readings.stream().map(OutdatedReading::path).toList();
-        List<String> names = stored.inputs().isEmpty()
-                ? paths.stream().map(OutdatedFiles::findFileName).distinct().toList()
-                : missing.stream().map(InputPath::name).toList();
-        return new RereadableImport(id, paths, names, isDue() || stored.isRereading());
+        Stream<String> gone = paths.stream()
+                .map(OutdatedFiles::findFileName)
+                .filter(name -> stored.inputs().isEmpty() || stored.dropped().contains(name))
+                .distinct();
+        List<String> awaited = missing.stream()
+                .filter(input -> !input.kept())
+                .map(OutdatedFiles::findImportedPath)
+                .distinct()
+                .toList();
+        return new RereadableImport(
+                id,
+                paths,
+                Stream.concat(missing.stream().map(InputPath::name), gone).toList(),
+                awaited,
+                isAutomatic());
+    }
+
+    /** The path that the user has imported: that of the file, or of the folder with which its name begins. */
+    private static String findImportedPath(InputPath input) {
+        String inside = input.name().substring(input.name().split("/", 2)[0].length());
+        return input.path().endsWith(inside)
+                ? input.path().substring(0, input.path().length() - inside.length())
+                : input.path();
     }
 
     /** The name of the archive that has a content, or else its own. */

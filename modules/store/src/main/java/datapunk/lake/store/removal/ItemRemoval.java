@@ -245,8 +245,12 @@ public final class ItemRemoval {
         statements.update("unmark", shard, ids);
         conversations.forEachPortion(marked, this::show);
         show(parts);
-        if (parts.stream().anyMatch(part -> part.stream().kind() == ObservationKind.DOCUMENT)) {
-            statements.update("documents_due", shard);
+        List<UUID> documents = parts.stream()
+                .filter(part -> part.stream().kind() == ObservationKind.DOCUMENT)
+                .map(Part::id)
+                .toList();
+        if (!documents.isEmpty()) {
+            statements.update("documents_due", shard, statements.uuids(documents));
         }
     }
 

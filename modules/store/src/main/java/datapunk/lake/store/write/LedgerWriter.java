@@ -125,7 +125,7 @@ final class LedgerWriter {
         }
     }
 
-    /** The lake records its own attempt. The user may name an import whose place such an attempt has taken. */
+    /** The lake records its own attempt. The user may name an import that has been replaced since. */
     private Reread chooseEarlier(int shard, Reread asked) throws SQLException {
         UUID id = asked.replaced();
         if (asked.automatic().isEmpty()) {

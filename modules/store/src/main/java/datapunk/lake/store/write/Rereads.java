@@ -99,6 +99,7 @@ record Rereads(WriteConnections connections) {
     private static OutdatedImport readImport(ResultSet row) throws SQLException {
         return new OutdatedImport(
                 StoredJson.inputs(row.getString(2)),
+                List.of((String[]) row.getArray(8).getArray()),
                 Set.of((String[]) row.getArray(3).getArray()),
                 row.getObject(4) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(4)),
                 row.getObject(5) == null ? OptionalInt.empty() : OptionalInt.of(row.getInt(5)),

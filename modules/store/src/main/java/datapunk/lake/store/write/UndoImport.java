@@ -56,7 +56,7 @@ final class UndoImport {
         return new Outcome(removed, change.log());
     }
 
-    /** Locks the import, those that it has replaced and the lake's own re-reads of them, and returns their statuses. */
+    /** Locks the import, those that it has replaced and all re-reads of them, and returns their statuses. */
     private Map<UUID, String> lockFamily() throws SQLException {
         Map<UUID, String> family = new HashMap<>();
         statements

@@ -15,8 +15,7 @@ alter table reading add column remasked int not null default 0;
 
 create index reading_documents on reading (shard_key, reader_version) where format = 'document';
 
--- An import, the earlier ones that it has replaced, all that the lake has made of these by re-reading them, and
--- what has replaced that in turn.
+-- An import, the earlier ones that it has replaced, and all re-reads of these.
 create function import_family(shard int, member uuid) returns setof uuid language sql stable as $$
     with recursive earlier as (
         select id, replaces from import where shard_key = $1 and id = $2
@@ -24,12 +23,11 @@ create function import_family(shard int, member uuid) returns setof uuid languag
         select i.id, i.replaces from earlier e join import i on i.shard_key = $1 and i.id = e.replaces
         where i.status = 'replaced'
     ), family as (
-        select id, false as is_superseded from earlier
+        select id from earlier
         union
-        select i.id, i.status = 'replaced'
-        from family f join import i on i.shard_key = $1 and i.replaces = f.id and (i.automatic or f.is_superseded)
+        select i.id from family f join import i on i.shard_key = $1 and i.replaces = f.id
     )
-    select distinct id from family
+    table family
 $$;
 
 -- See PlaceId.

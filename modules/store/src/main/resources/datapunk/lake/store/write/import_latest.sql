@@ -1,4 +1,4 @@
--- The import that stands for one which the lake has re-read by itself, or else that one.
+-- The import that stands for one which has been replaced, or else that one.
 select id from import
 where shard_key = ? and id in (select import_family(?, ?))
 order by status in ('undone', 'replaced'), id <> ?, status <> 'done', started desc

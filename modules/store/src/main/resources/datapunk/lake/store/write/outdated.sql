@@ -2,19 +2,20 @@
 -- and versions of the readers, the version of all readers together, that of the rules and that of the masking, and the
 -- kinds that hold text. The last two values are the range of the imports' IDs.
 select l.import_id, l.path, r.id, r.head,
-       case when c.by_reader then 'READER'
-            when q.masking > greatest(r.masking, 0) then 'STRICTER_MASKING' else 'LOOSER_MASKING' end
+       case when c.by_reader then 'READER' when c.is_due then 'USER'
+            when q.masking > greatest(r.masking, 0) then 'STRICTER_MASKING' else 'USER' end
 from reading r
 join import_file l on l.shard_key = r.shard_key and l.reading_id = r.id and l.status in ('done', 'failed', 'cancelled')
 left join unnest(?::text[], ?::int[]) as v(format, reader) on v.format = r.format
 cross join (select ?::int as readers, ?::int as rules, ?::int as masking, ?::text[] as text_kinds) q
 cross join lateral (
     select r.head is not null and r.reader_version < q.readers
-           or (r.reader_version < v.reader or r.rejected > 0 and r.rules_version < q.rules or r.due < now())
-              and (r.declined_reader, r.declined_rules) is distinct from (v.reader, q.rules)
-) c(by_reader)
+           or (r.reader_version < v.reader or r.rejected > 0 and r.rules_version < q.rules) and is_untried,
+           r.due < now() and is_untried
+    from (select (r.declined_reader, r.declined_rules) is distinct from (v.reader, q.rules)) d(is_untried)
+) c(by_reader, is_due)
 where r.shard_key = ? and l.import_id between ? and ? and (r.complete or r.head is not null)
-  and (c.by_reader
+  and (c.by_reader or c.is_due
        or r.records > 0 and r.masking <> q.masking and r.declined is null
           and case when r.masking <= 0 then true
                    when r.masked is null then jsonb_exists_any(r.observations, q.text_kinds)

@@ -6,7 +6,8 @@ select i.id, import_inputs.given,
        case when i.status in ('done', 'failed') then (extract(epoch from i.finished) * 1000)::bigint end,
        case when i.attempt = a.versions then i.attempt_skipped end,
        coalesce(latest.status = 'failed', false),
-       coalesce(latest.status in ('queued', 'running', 'waiting'), false)
+       coalesce(latest.status in ('queued', 'running', 'waiting'), false),
+       array(select g ->> 'name' from jsonb_array_elements(i.given) g where i.dropped <> '{}' and original_key(g) = any (i.dropped))
 from (values (?::text, ?::int, ?::uuid[])) a(versions, shard, ids)
 join import i on i.shard_key = a.shard and i.id = any (a.ids)
 cross join lateral (

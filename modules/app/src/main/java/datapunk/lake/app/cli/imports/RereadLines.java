@@ -41,8 +41,14 @@ final class RereadLines {
         if (missing.isEmpty()) {
             return "Import " + prefix + " is re-read only if you ask: " + CommandName.with("reread " + prefix);
         }
-        String more = missing.size() == 1 ? "" : " and " + TextFormat.number(missing.size() - 1, "more file");
-        return "Import " + prefix + " is not up to date, because the lake cannot find " + missing.getString(0) + more
-                + ". Connect the disk, or import it again.";
+        JsonArray awaited = outdated.getJsonArray("awaited");
+        return "Import " + prefix + " is not up to date, because the lake "
+                + (awaited.isEmpty()
+                        ? "has no copy of " + abridge(missing) + ". Import it again if you can."
+                        : "misses files at " + abridge(awaited) + ". Connect the disk, or import them again.");
+    }
+
+    private static String abridge(JsonArray names) {
+        return names.getString(0) + (names.size() == 1 ? "" : " and " + TextFormat.number(names.size() - 1) + " more");
     }
 }

@@ -6,14 +6,12 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
-import datapunk.lake.bus.store.InputState;
 import datapunk.lake.objects.bucket.BucketUrl;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,8 +36,14 @@ public final class UndoCommand implements Callable<Integer> {
     private DeletionGuard guard = new DeletionGuard();
 
     private static JsonObject preview(JsonObject ledger, Terminal out) {
-        out.say("This removes the import " + ImportIds.abbreviated(ledger.getString("id")) + ", which has stored "
-                + TextFormat.number(ledger.getLong("stored"), "record") + ", and the lake's copies of its files.");
+        boolean isReread = ledger.getString("status").equals("replaced") || ledger.getString("replaces") != null;
+        // What a re-read has stored is only the difference.
+        String records = isReread
+                ? " with its earlier and later readings, about "
+                        + TextFormat.number(ledger.getLong("read") - ledger.getLong("rejected"), "record")
+                : ", which has stored " + TextFormat.number(ledger.getLong("stored"), "record");
+        out.say("This removes the import " + ImportIds.abbreviated(ledger.getString("id")) + records
+                + ", and the lake's copies of its files.");
         out.say("Records that other files also contain are kept.");
         warnOfOnlyCopies(ledger, out);
         return ledger;
@@ -49,8 +53,6 @@ public final class UndoCommand implements Callable<Integer> {
     private static void warnOfOnlyCopies(JsonObject ledger, Terminal out) {
         List<String> gone = ledger.getJsonArray("inputs", JsonArray.of()).stream()
                 .map(JsonObject.class::cast)
-                .filter(input ->
-                        Set.of(InputState.KEPT, InputState.FOLDER).contains(InputState.of(input.getString("state"))))
                 .map(input -> input.getString("path"))
                 .filter(path -> !BucketUrl.isUrl(path) && !Files.exists(Path.of(path)))
                 .toList();
