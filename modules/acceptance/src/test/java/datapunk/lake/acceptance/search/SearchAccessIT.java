@@ -243,9 +243,9 @@ class SearchAccessIT {
                     .out();
             assertTrue(quoted.matches("(?s).*Passages.*Three nights\\..*Results:.*"), quoted);
 
-            JsonObject key = program.run("keys", "add", "Script", "--kinds", "contacts", "--json")
+            JsonObject key = program.run("keys", "add", "Script", "--kinds", "appointments", "--json")
                     .json();
-            assertEquals(JsonArray.of("contacts"), key.getJsonArray("kinds"));
+            assertEquals(JsonArray.of("appointments"), key.getJsonArray("kinds"));
             assertEquals(
                     List.of("Ramen festival"), column(search(key.getString("key"), "q=ramen"), "results", "title"));
             assertFalse(new SearchClient(accounts.lake.client).keys().encode().contains(key.getString("key")));

@@ -110,6 +110,7 @@ final class Deletion {
         new RejectedExcerpts(connection, shard, List.of(time)).clear(Optional.empty());
         change.builder().erase();
         new DeletedTimes(List.of(time)).clearMessages(connection, shard);
+        statements.update("gains_forget_time", shard, time.start(), time.end());
         change.events().forgetTime(time.start(), time.end());
     }
 

@@ -2,6 +2,7 @@
 with undone as (
     update import i
     set status = 'undone', message = null, dropped = '{}', in_place = '{}',
+        gained = null, gained_first = null, gained_last = null,
         given = jsonb_path_query_array(i.given, '$[*] ? (@.kept == true)')
     where shard_key = ? and id = any (?)
     returning i.shard_key, i.id
