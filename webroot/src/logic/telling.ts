@@ -72,9 +72,10 @@ export function endOf(h: HandoverState, interrupted: number): Told {
   if (!gained && !foundText(h.ledgers)) return { about: bad ? w.add.notRead(first && h.files.length === 1 ? fileName(first.name) : h.name) : w.add.isIn(h.name), sign: bad ? 'bad' : 'ok', title: w.add.nothingFound, text: '' }
   const rejected = h.ledgers.reduce((sum, l) => sum + l.rejected, 0)
   const isKnown = h.ledgers.every((l) => l.read === l.duplicate)
-  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : h.ledgers.some(hasCountMismatch) ? w.importFindings.countsDiffer : isKnown ? w.add.nothingNew : gained ? w.add.nothingLost : w.add.onlyDetails
   // A newer export can add one photo and hide another.
-  const unchanged = loss === w.add.onlyDetails ? '' : w.add.nothingGained
+  const hasStored = h.ledgers.some((l) => l.stored > 0)
+  const unchanged = hasStored ? w.add.onlyUpdated : w.add.nothingGained
+  const loss = rejected ? w.add.leftOut(rejected) : bad ? '' : h.ledgers.some(hasCountMismatch) ? w.importFindings.countsDiffer : isKnown ? w.add.nothingNew : gained ? w.add.nothingLost : hasStored ? '' : w.add.onlyDetails
   const good = h.files.length - bad + h.files.filter((f) => f.isIntact).length
   return { about: h.files.length > 1 && (bad || !h.archive) ? w.add.filesAreIn(good) : w.add.isIn(h.name), sign: 'ok', title: `${gained ? `${[gained, ...listYears(h.ledgers)].join(', ')}.` : unchanged} ${loss}`.trim(), text: '' }
 }

@@ -167,7 +167,10 @@ class ICloudPhotosIT extends PhotoTestCase {
             assertFalse(http.text("/api/photos").contains(name), name);
         }
 
-        lake.database().execute("update reading set reader_version = 0 where shard_key = " + lake.readAccountId());
+        lake.database()
+                .execute(
+                        "update reading set reader_version = 0 where id in (select reading_id from import_file where import_id = '"
+                                + report.getString("id") + "')");
         lake.awaitEnd(lake.client.reread(report.getString("id"), false, List.of()));
         lake.settle();
         assertPhotos(2012, shown);

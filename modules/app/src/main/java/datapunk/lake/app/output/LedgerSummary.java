@@ -66,11 +66,13 @@ public final class LedgerSummary {
                             ? " The lake already had " + TextFormat.number(duplicates, "record") + " of these files."
                             : "");
         }
-        long updates = ledger.getLong("stored", 0L) + ledger.getLong("superseded", 0L);
-        // A newer export can add one photo and hide another.
-        return updates == 0
-                ? "Nothing new was imported. The lake already had " + found + "."
-                : "Updated the lake from " + found + ". No page has more items than before.";
+        if (ledger.getLong("stored", 0L) > 0) { // A newer export can add one photo and hide another.
+            return "Updated the lake from " + found + ". No page has more items than before.";
+        }
+        return "Nothing new was imported. "
+                + (ledger.getLong("superseded", 0L) == 0
+                        ? "The lake already had " + found + "."
+                        : "Read " + found + ", with other details of what the lake already had.");
     }
 
     private void addArrivals() {
