@@ -13,6 +13,7 @@ import datapunk.lake.ingest.gather.GatherVerticle;
 import datapunk.lake.ingest.job.ImportContext;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
+import datapunk.lake.ingest.job.Lull;
 import datapunk.lake.ingest.live.LiveVerticle;
 import datapunk.lake.ingest.live.MessageStages;
 import datapunk.lake.ingest.originals.OriginalsMover;
@@ -158,7 +159,8 @@ public final class IngestModule implements LakeModule {
                 config.limits(),
                 config.retryPolicy(),
                 source,
-                config.freeBytes());
+                config.freeBytes(),
+                new Lull(System::nanoTime));
         var jobs = new ImportJobs(context, PARALLEL_IMPORTS);
         var resumer = new ImportResumer(context, jobs, config.pollInterval());
         var rereadable =

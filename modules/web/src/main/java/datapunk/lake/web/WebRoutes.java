@@ -17,6 +17,7 @@ import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.ListeningRoute;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.api.RemovalRoutes;
+import datapunk.lake.web.api.RereadBrake;
 import datapunk.lake.web.ask.AskRoute;
 import datapunk.lake.web.ask.LlmRoutes;
 import datapunk.lake.web.audit.AuditHandler;
@@ -271,6 +272,7 @@ final class WebRoutes {
     }
 
     private void guard(Router router, SignInHandler signInHandler) {
+        var brake = new RereadBrake(bus);
         for (String path : List.of(
                 "/api/search",
                 "/api/search/record",
@@ -290,7 +292,10 @@ final class WebRoutes {
         SecondFactorRoutes.admitForSetUp(router);
         router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {
-            router.route(path).handler(signInHandler).handler(connections::signedIn);
+            router.route(path)
+                    .handler(signInHandler)
+                    .handler(connections::signedIn)
+                    .handler(brake);
         }
     }
 

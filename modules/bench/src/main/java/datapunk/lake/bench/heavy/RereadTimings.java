@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 /** Times the pages while the lake re-reads a whole life by itself, and again afterwards. */
 public final class RereadTimings {
     private static final int WARM_UP = 3;
-    private static final int ROUNDS_AT_REST = 7;
+    private static final int ROUNDS = 5;
+    /** The re-read runs at full speed when the first page is opened. */
+    private static final int HEAD_START_MILLIS = 8000;
+
     private static final int POLL_MILLIS = 100;
 
     private final HeavyLake lake;
@@ -67,19 +70,28 @@ public final class RereadTimings {
         out.accept("opening the pages during the re-read");
         process.ask("POST", "/api/imports/" + reread + "/resume", "").join();
         started = System.nanoTime();
+        process.pause(HEAD_START_MILLIS);
         var busy = new Times();
-        for (int i = 0; LakeProcess.isRunning(process.json("/api/imports/" + reread, process.key())); i++) {
-            HeavyPage page = opened.get(i % opened.size());
-            busy.add(page, replay.open(page).millis());
+        for (int i = 0; isRunning(process, reread); i++) {
+            if (i >= ROUNDS * opened.size()) {
+                process.pause(POLL_MILLIS);
+            } else {
+                HeavyPage page = opened.get(i % opened.size());
+                busy.add(page, replay.open(page).millis());
+            }
         }
         double seconds = (System.nanoTime() - started) / 1e9;
 
         out.accept("opening the pages at rest");
         lake.awaitDerived();
         process.awaitRouteTiles();
-        return compare(busy, open(replay, opened, ROUNDS_AT_REST))
+        return compare(busy, open(replay, opened, ROUNDS))
                 .put("keys_wait_s", round(keysWait))
                 .put("reread_s", round(seconds));
+    }
+
+    private static boolean isRunning(LakeProcess process, String id) throws IOException, InterruptedException {
+        return LakeProcess.isRunning(process.json("/api/imports/" + id, process.key()));
     }
 
     private static String awaitReread(LakeProcess process) throws IOException, InterruptedException {

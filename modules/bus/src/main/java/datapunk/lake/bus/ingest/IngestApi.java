@@ -69,6 +69,9 @@ public final class IngestApi {
     public static final Call<RequireCorrected, Done> REQUIRE_CORRECTED =
             new Call<>("ingest.account.corrected", Duration.ofSeconds(30));
 
+    /** Says that somebody is using the lake, so that an automatic re-read waits. */
+    public static final Call<Done, Done> NOTE_USE = new Call<>("ingest.use.note", Duration.ofSeconds(10));
+
     /** Finds the secrets in texts that are about to be displayed. Finds none if masking is turned off. */
     public static final Call<FindSecrets, FoundSecrets> FIND_SECRETS =
             new Call<>("ingest.secrets.find", Duration.ofSeconds(30));

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
  * @param validator validates the skipped records that are counted again when an import is resumed
  * @param source where the files of imports come from
  * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown
+ * @param lull tells automatic re-reads when to go on
  */
 public record ImportContext(
         Bus bus,
@@ -30,7 +31,8 @@ public record ImportContext(
         ImportLimits limits,
         RetryPolicy retryPolicy,
         InputSource source,
-        LongSupplier freeBytes) {
+        LongSupplier freeBytes,
+        Lull lull) {
 
     /** What was being read when a process of this data folder died. */
     CrashJournal crashes() {

@@ -117,6 +117,11 @@ public final class ImportJobs {
         return local;
     }
 
+    /** Lets automatic re-reads rest, because somebody is using the lake. */
+    public void noteUse() {
+        context.lull().noteUse();
+    }
+
     /** Whether no import is queued or running in this process. */
     public boolean isIdle() {
         return running.isEmpty();

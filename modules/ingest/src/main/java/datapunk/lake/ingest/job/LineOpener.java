@@ -175,7 +175,11 @@ final class LineOpener implements ImportVisitor.LedgerLines, MarkStore {
                 : Optional.of(new ItemSorter(
                         context.temporaryFiles(), checkpoint, context.limits().charactersPerSortedChunk()));
         var pipelineInput = new PipelineInput(
-                committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
+                committer,
+                sorter,
+                new InFlightWindow(context.limits().batchesInFlight()),
+                cancellation,
+                request.isAutomatic() ? Optional.of(context.lull()) : Optional.empty());
         var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
         var sink = new ContentSink(pipelineInput, retrier, context, origin, request).startingFrom(checkpoint);
         if (isMappedTable(info) && mappings.isInherited(info.path())) {

@@ -28,12 +28,19 @@ final class PipelineInput {
     private final Optional<ItemSorter> sorter;
     private final InFlightWindow window;
     private final Cancellation cancellation;
+    private final Optional<Lull> lull;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private Future<Boolean> rest = Future.succeededFuture(false);
     private boolean isThrottled;
 
+    /** With a lull, nothing is sent or committed while somebody uses the lake. */
     PipelineInput(
-            ChunkCommitter committer, Optional<ItemSorter> sorter, InFlightWindow window, Cancellation cancellation) {
+            ChunkCommitter committer,
+            Optional<ItemSorter> sorter,
+            InFlightWindow window,
+            Cancellation cancellation,
+            Optional<Lull> lull) {
+        this.lull = lull;
         this.pipeline = committer.pipeline();
         this.stageProgress = committer.stageProgress();
         this.committer = committer;
@@ -47,6 +54,7 @@ final class PipelineInput {
     void push(RawBatch batch) {
         cancellation.throwIfRequested();
         long readNanos = stageProgress.readingNanos();
+        awaitLull();
         // The response queues behind the stages, so waiting for it without need would leave a core idle.
         boolean hasRested = isThrottled || rest.isComplete();
         if (hasRested) {
@@ -67,6 +75,10 @@ final class PipelineInput {
         stageProgress.resumeReading();
     }
 
+    private void awaitLull() {
+        lull.ifPresent(quiet -> quiet.await(cancellation));
+    }
+
     /**
      * Ends a chunk and starts to commit it. At the end of the content it waits until all is committed, unless
      * the content joins a group of small files.
@@ -77,12 +89,14 @@ final class PipelineInput {
         window.awaitEmpty();
         rethrow();
         cancellation.throwIfRequested();
+        awaitLull();
         commit(Retrier.await(pipeline.closeChunk(new CloseChunk(origin, to, end))), weight);
     }
 
     /** The same for a content that has only this batch. */
     void pushWhole(RawBatch batch, FileEnd end, long weight) {
         cancellation.throwIfRequested();
+        awaitLull();
         commit(pipeline.process(batch, end, stageProgress.readingNanos(), stageProgress), weight);
     }
 

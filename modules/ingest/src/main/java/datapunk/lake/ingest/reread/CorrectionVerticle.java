@@ -60,6 +60,10 @@ public final class CorrectionVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(IngestApi.LIST_REREADABLE, asked -> block(() -> describe(asked.owner())));
         bus.answer(IngestApi.REQUIRE_CORRECTED, asked -> requireCorrected(asked.owner()));
+        bus.answer(IngestApi.NOTE_USE, _ -> {
+            jobs.noteUse();
+            return Future.succeededFuture(Done.DONE);
+        });
         bus.subscribe(IngestApi.FINISHED, _ -> job.onImportEnded());
         bus.subscribe(AccountApi.UNFENCED, account -> {
             checked.remove(account.owner());
