@@ -54,7 +54,7 @@ class ReadOptionsPageIT extends BrowserTestCase {
             session.awaitText("Import options: Month/day/year, Asia/Tokyo");
             session.page
                     .locator("[data-testid=ledger] h2")
-                    .getByText("Nothing new. The files have other details")
+                    .getByText("Your lake was updated")
                     .waitFor();
             session.byTestId("ledger").locator(".years svg").waitFor();
         }
