@@ -15,6 +15,7 @@ import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +130,41 @@ class CorrectionIT {
             assertEquals(new RereadableImports(List.of(), 2, List.of(), false), describe(lake));
             assertEquals("replaced replaced done replaced done", listStatuses());
             assertEquals(hashFreshLake(other, onDisk, beside), RealLake.readingHashes(database));
+        }
+    }
+
+    @Test
+    void aDiskThatGoesInTheMiddleOfAFolderTakesNoDocumentWithIt() throws Exception {
+        Path disk = Files.createDirectory(folder.resolve("disk"));
+        Path unplugged = folder.resolve("unplugged");
+        for (String name : List.of("a.txt", "b.txt", "c.txt")) {
+            Files.writeString(disk.resolve(name), "Letter " + name);
+        }
+        try (var lake = new RealLake(database, DiaryReader.readersOfEverything(0), Clock.systemUTC())) {
+            lake.load(disk);
+        }
+        FormatReaders readers = DiaryReader.readersOfEverything(2);
+        var hasGone = new AtomicBoolean();
+        WalkFunction unplugging = (file, name, visitor) -> {
+            new FileWalker(readers).walk(file, name, visitor);
+            if (!hasGone.getAndSet(true)) {
+                Files.move(disk, unplugged);
+            }
+        };
+
+        try (var lake = RealLake.correcting(database, readers, unplugging)) {
+            Ledger broken = lake.awaitEnd();
+            assertEquals("3", database.queryText("select count(*) from item"));
+            assertEquals(Status.FAILED, broken.status());
+
+            Await.until(
+                    "the lake has missed the files",
+                    () -> database.queryText("select max(attempt_skipped) from import")
+                            .equals("3"));
+            Files.move(unplugged, disk);
+            lake.awaitEnd();
+            assertEquals("replaced replaced done", listStatuses());
+            assertEquals("3", database.queryText("select count(*) from item"));
         }
     }
 

@@ -34,6 +34,10 @@ final class FailedFiles {
         driveFailed = true;
     }
 
+    boolean hasDriveFailed() {
+        return driveFailed;
+    }
+
     /** The final status of an import with this number of files. */
     Status status(int files) {
         return driveFailed || !failed.isEmpty() && failed.size() == files ? Status.FAILED : Status.DONE;

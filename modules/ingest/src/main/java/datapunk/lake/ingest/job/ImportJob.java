@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -53,6 +54,9 @@ final class ImportJob {
     private volatile boolean ended;
     private boolean notesFiles;
     private boolean metFence;
+    /** The files of a re-read that were of no use when it began. */
+    private Set<InputPath> unreadableBefore = Set.of();
+
     private final LineOpener lines;
     private final JobInputs inputs;
 
@@ -164,7 +168,7 @@ final class ImportJob {
             List<ContentInfo> documents = lines.earlierDocuments();
             importFiles(documents);
             noteFile("");
-            folders.end(documents);
+            folders.end(failedFiles.hasDriveFailed() ? List.of() : documents);
             committer.finish();
             lines.marks().finish(request.id());
             int files = request.inputs().size();
@@ -184,12 +188,20 @@ final class ImportJob {
     private void importFiles(List<ContentInfo> documents) {
         // Only the user may ask for another try of an item that has crashed the server.
         boolean retries = request.reread().isPresent() && !request.isAutomatic();
+        if (request.reread().isPresent()) {
+            // An automatic re-read was given only files that were there.
+            unreadableBefore = inputs.listUnreadable(!request.isAutomatic());
+        }
         try (var guard = new CrashGuard(context.crashes(), request.id(), retries, ImportJob::isInterruption)) {
             for (InputPath input : request.inputs()) {
                 cancellation.throwIfRequested();
                 noteFile(input.name());
                 importFile(input, documents, guard);
                 guard.leaveFile();
+                // A folder that lacks some files would replace its earlier reading, and their documents would be lost.
+                if (request.reread().isPresent() && failedFiles.hasDriveFailed()) {
+                    return;
+                }
             }
         }
     }
@@ -218,7 +230,11 @@ final class ImportJob {
         } catch (IOError e) {
             driveFailed(file, visitor, e);
         } catch (IOException | UncheckedIOException e) {
-            unreadable(file, visitor, e);
+            if (request.reread().isPresent() && !unreadableBefore.contains(input)) {
+                driveFailed(file, visitor, new IOError(e instanceof UncheckedIOException ? e.getCause() : e));
+            } else {
+                unreadable(file, visitor, e);
+            }
         } catch (FaultException e) {
             if (AccountApi.isMoving(e)) {
                 visitor.drop();

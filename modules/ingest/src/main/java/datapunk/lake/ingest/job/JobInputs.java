@@ -9,10 +9,14 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /** Provides the files of one import, one at a time, and waits while their store is unavailable. */
 final class JobInputs {
@@ -33,6 +37,18 @@ final class JobInputs {
     InputFile file(InputPath input) {
         return new InputFile(
                 input, InputSource.among(detached, input, context.walkFunction(), name -> openBeside(input, name)));
+    }
+
+    /** The inputs that give no records: links and devices, and if asked, the files that are missing now. */
+    Set<InputPath> listUnreadable(boolean includesMissing) {
+        return inputs.stream()
+                .filter(input -> context.source().isAvailable(input) ? isSpecial(input) : includesMissing)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isSpecial(InputPath input) {
+        Path path = Path.of(input.path());
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Opens the input with this name in the same folder, if there is exactly one. */

@@ -11,6 +11,7 @@ import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoreException.Kind;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.objects.originals.FileStores;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ public record InputSource(FileStores stores) {
                         && stores.buckets()
                                 .access()
                                 .containsKey(BucketUrl.parse(input.path()).provider())
-                : Files.isReadable(Path.of(input.path()));
+                : new File(input.path())
+                        .canRead(); // Unlike a Path, a File accepts a name that the locale cannot encode.
     }
 
     /** Whether an input is probably still where it was. Asks no bucket. */
