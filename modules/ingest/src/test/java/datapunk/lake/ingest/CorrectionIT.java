@@ -36,6 +36,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a start, the lake corrects what older readers and rules have stored, without being asked. */
 @Tag("integrity")
@@ -66,10 +68,14 @@ class CorrectionIT {
         return RealLake.correcting(database, readers, new FileWalker(readers)::walk);
     }
 
+    private FormatReaders stallingReaders() {
+        return new FormatReaders(
+                List.of(new StallingReader(DiaryReader.readers(2).all().getFirst(), STALLING_LINE, stalled, released)));
+    }
+
     /** Starts version 2, and waits until its first re-read is held up halfway. */
     private RealLake startAndStall() throws Exception {
-        var reader = new StallingReader(DiaryReader.readers(2).all().getFirst(), STALLING_LINE, stalled, released);
-        RealLake lake = start(new FormatReaders(List.of(reader)));
+        RealLake lake = start(stallingReaders());
         assertTrue(stalled.await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS));
         return lake;
     }
@@ -213,19 +219,50 @@ class CorrectionIT {
             released.countDown();
             removal.await();
             assertEquals(Status.CANCELLED, lake.awaitEnd().status());
-            assertEquals(Status.DONE, lake.awaitEnd().status());
-
-            assertEquals("replaced replaced done", listStatuses());
+            // The cancelled re-read may just have finished its only file, and then needs no successor.
+            awaitCorrected(lake);
+            Await.until("no import runs", () -> !listStatuses().matches(".*(queued|running).*"));
             assertEquals("0 6", database.queryText("select (select count(*) from block) || ' ' || count(*) from item"));
 
             lake.ask(IngestApi.REREAD, new IngestApi.RereadImport(RealLake.OWNER, id, false, Set.of()));
-            lake.awaitEnd();
-            assertEquals("replaced replaced replaced done", listStatuses());
+            Await.until("one import stands for all", () -> listStatuses().matches("(replaced )+done"));
             assertEquals(
                     6,
                     lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, id))
                             .removed());
-            assertEquals("undone undone undone undone", listStatuses());
+            assertEquals("undone", database.queryText("select string_agg(distinct status, ' ') from import"));
+        }
+    }
+
+    /** The import is cancelled after a kill, so its file gets no end. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReadingThatBrokeOffKeepsNoRemovedKind(boolean isReread) throws Exception {
+        Path file = writeDiary("diary.txt", 13);
+        if (isReread) {
+            try (var lake = RealLake.forShortDiaries(database, 1)) {
+                lake.load(file);
+            }
+        }
+        RealLake killed = start(stallingReaders());
+        if (!isReread) {
+            killed.startImport(file);
+        }
+        Await.until(
+                "a chunk is committed",
+                () -> database.queryText("select count(*) from import_file where status = 'running' and checkpoint > 0")
+                        .equals("1"));
+        killed.kill();
+        released.countDown();
+        database.execute("update import set cancelled = true where status = 'running'");
+
+        try (var lake = RealLake.forShortDiaries(database, 2)) {
+            Await.until("it is cancelled", () -> listStatuses().endsWith("cancelled"));
+            assertEquals("1", database.queryText("select count(*) from reading"));
+            lake.ask(
+                    IngestApi.REMOVE_KINDS,
+                    new IngestApi.RemoveKinds(RealLake.OWNER, Optional.empty(), Set.of(ObservationKind.FIX)));
+            assertEquals("0", database.queryText("select count(*) from fix"));
         }
     }
 

@@ -4,7 +4,9 @@ import datapunk.lake.pg.Statements;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -60,6 +62,18 @@ final class Settlement {
             drop(ended, earlier, ordinal);
             return;
         }
+    }
+
+    /** Drops the readings that an import which is being closed has begun beside complete ones, and never ended. */
+    void dropUnended() throws SQLException {
+        Map<Integer, UUID> unended = new HashMap<>();
+        statements
+                .query("lines_unended", shard, importId)
+                .forEach(row -> unended.put(row.getInt(1), row.getObject(2, UUID.class)));
+        for (int ordinal : unended.keySet()) {
+            statements.update("line_given_up", shard, importId, ordinal);
+        }
+        removal.remove(Set.copyOf(unended.values()));
     }
 
     /** The import that reads another one again, but leaves out other kinds, takes over its lines and nobody else's. */

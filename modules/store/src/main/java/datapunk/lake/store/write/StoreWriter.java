@@ -3,6 +3,7 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
@@ -203,6 +204,14 @@ public final class StoreWriter implements AutoCloseable {
         long term = claims.term(close.id());
         Optional<Change> chosen = writeConnections.transaction(c -> {
             var change = new TransactionChange(c, close.owner(), hint);
+            if (close.status() != Ledger.Status.DONE) {
+                int shard = close.owner().shard();
+                Locks.addition(c, shard);
+                Optional<LedgerWriter.Running> running = new LedgerWriter(c).requireTerm(shard, close.id(), term);
+                if (running.isPresent()) {
+                    new Settlement(c, shard, close.id(), running.get(), change).dropUnended();
+                }
+            }
             new ItemVersions(c, close.owner().shard(), change.builder()).chooseAfter(close.id());
             return change.log();
         });

@@ -5,6 +5,7 @@ with replaced as (
     from import b
     where b.shard_key = ? and b.id = ? and a.shard_key = b.shard_key
       and (a.id = b.replaces or a.automatic and a.replaces = b.replaces and a.id <> b.id and b.status = 'done')
+      and not (b.automatic and b.status = 'cancelled')
       and a.status in ('done', 'failed', 'cancelled')
       and not exists (
           select from import_file l
