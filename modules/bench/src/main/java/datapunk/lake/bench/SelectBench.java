@@ -2,7 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.search.SearchClient;
-import datapunk.lake.bus.store.selection.SelectionApi;
+import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

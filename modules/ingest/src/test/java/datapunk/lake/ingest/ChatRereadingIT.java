@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.testkit.TestDatabase;

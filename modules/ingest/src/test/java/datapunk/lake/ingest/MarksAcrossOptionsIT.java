@@ -8,7 +8,7 @@ import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.FileOptions;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;

@@ -8,7 +8,7 @@ import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.selection.SelectionApi;
+import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.model.kind.KindGroup;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import datapunk.lake.bus.search.BrowseApi.Selection;
 import datapunk.lake.bus.search.BrowseApi.Topic;
 import datapunk.lake.bus.search.HistoryQuery.Subject;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;

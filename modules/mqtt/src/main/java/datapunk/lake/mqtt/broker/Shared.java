@@ -1,8 +1,8 @@
 package datapunk.lake.mqtt.broker;
 
-import datapunk.lake.bus.store.deletion.DeletionApi.DeletedPeriods;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.bus.store.removal.DeletionApi.DeletedPeriods;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.mqtt.topic.FriendTopics;
 import io.netty.handler.codec.mqtt.MqttQoS;

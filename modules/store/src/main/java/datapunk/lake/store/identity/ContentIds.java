@@ -7,7 +7,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.ContentHashes;
 import datapunk.lake.model.hash.ItemFamilies;
 import datapunk.lake.pg.Statements;
-import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

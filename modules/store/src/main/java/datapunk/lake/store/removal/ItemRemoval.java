@@ -3,10 +3,10 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
-import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.DeletionReport.AffectedFile;
 import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
@@ -20,6 +20,7 @@ import datapunk.lake.model.table.ItemTable;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
+import datapunk.lake.store.change.TransactionChange;
 import datapunk.lake.store.day.BookingVersions;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.HiddenItems;
@@ -27,13 +28,12 @@ import datapunk.lake.store.day.ItemDays;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
-import datapunk.lake.store.deletion.AffectedFiles;
-import datapunk.lake.store.deletion.DeletedItems;
-import datapunk.lake.store.deletion.QuarantineEraser;
-import datapunk.lake.store.deletion.Quotations;
-import datapunk.lake.store.deletion.RedactedMedia;
 import datapunk.lake.store.document.DocumentEdits;
-import datapunk.lake.store.write.TransactionChange;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
+import datapunk.lake.store.removal.arrivals.Quotations;
+import datapunk.lake.store.removal.files.AffectedFiles;
+import datapunk.lake.store.removal.files.RedactedMedia;
+import datapunk.lake.store.removal.traces.QuarantineEraser;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -203,7 +203,7 @@ public final class ItemRemoval {
     Done finishImport(UUID importId) throws SQLException {
         boolean isUnwanted = statements.returnsRow("files_unwanted", shard, importId);
         if (isUnwanted || statements.returnsRow("any_skipped", shard, importId)) {
-            new Statements(connection, TransactionChange.class).returnsRow("chat_files_record", shard, importId);
+            new DeletedItems(connection, shard).recordAttachments(importId);
             Map<UUID, String> files = attachments.findOfSkipped(importId);
             List<Part> unused = attachments.findUnused(files.keySet());
             markFiles(unused, files);
@@ -232,7 +232,7 @@ public final class ItemRemoval {
         statements.update("forget_uploads", shard, EntryMarks.toTexts(entries));
         unmark(entries);
         if (restored.stream().anyMatch(Removed::deleted)) {
-            new Statements(connection, TransactionChange.class).update("deletion_taken_back", shard);
+            new DeletedItems(connection, shard).readAgain();
         }
         return new Outcome(restored, List.of(), Attachments.NONE, List.of());
     }

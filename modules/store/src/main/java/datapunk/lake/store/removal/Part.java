@@ -6,7 +6,7 @@ import datapunk.lake.model.Span;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.ItemDays;
 import datapunk.lake.store.day.Stream;
-import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

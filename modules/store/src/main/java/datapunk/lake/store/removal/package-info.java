@@ -1,4 +1,4 @@
-/** Hides, deletes and restores single items. */
+/** Hides, deletes and restores items. Every other way to remove data is in a package below this one. */
 @NullMarked
 package datapunk.lake.store.removal;
 

@@ -21,15 +21,17 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.change.TransactionChange;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.Locks;
-import datapunk.lake.store.deletion.DeletedItems;
-import datapunk.lake.store.deletion.JoinedConversations;
-import datapunk.lake.store.deletion.Quotations;
-import datapunk.lake.store.deletion.RejectedExcerpts;
-import datapunk.lake.store.deletion.VersionMarks;
 import datapunk.lake.store.identity.ContentIds;
 import datapunk.lake.store.index.PendingFixes;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
+import datapunk.lake.store.removal.arrivals.JoinedConversations;
+import datapunk.lake.store.removal.arrivals.Quotations;
+import datapunk.lake.store.removal.arrivals.VersionMarks;
+import datapunk.lake.store.removal.period.DeletedTimes;
+import datapunk.lake.store.removal.traces.RejectedExcerpts;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -68,7 +70,7 @@ final class ChunkCommit {
         this.owner = owner;
         this.shard = owner.shard();
         this.readings = new Readings(connection, shard);
-        this.change = new TransactionChange(statements, owner, hint);
+        this.change = new TransactionChange(connection, owner, hint);
         this.writer = new ObservationWriter(connection, shard, change.builder());
     }
 
@@ -168,7 +170,7 @@ final class ChunkCommit {
                     new Quotations(connection, shard).clearReported(part.reading(), append.observations(), wanted));
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
             localities.putAll(localitiesOf(allowed, append));
-            deletedTimes.note(statements, shard, part.reading(), reported);
+            deletedTimes.note(connection, shard, part.reading(), reported);
         }
         var pending = new PendingFixes(localities);
         List<Counts> added = writer.add(kept, pending);

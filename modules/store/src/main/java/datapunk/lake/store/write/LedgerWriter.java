@@ -18,11 +18,14 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.SelectableKind;
 import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.change.EventWriter;
 import datapunk.lake.store.day.KindCodes;
-import datapunk.lake.store.deletion.AffectedFiles;
-import datapunk.lake.store.deletion.QuarantineEraser;
-import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
+import datapunk.lake.store.removal.files.AffectedFiles;
+import datapunk.lake.store.removal.period.DeletedTimes;
+import datapunk.lake.store.removal.traces.QuarantineEraser;
+import datapunk.lake.store.removal.traces.RejectedExcerpts;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -312,13 +315,13 @@ final class LedgerWriter {
             new RejectedExcerpts(connection, shard, periods).clear(Optional.of(close.id()));
             new QuarantineEraser(connection, shard).clearExcerpts();
             new AffectedFiles(connection, shard).ofImport(close.id(), periods);
-            statements.returnsRow("chat_files_record", shard, close.id());
+            new DeletedItems(connection, shard).recordAttachments(close.id());
             statements.update("links_unshare_chat_files", shard, close.id(), shard);
         }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());
         if (wasRunning) {
-            new EventWriter(statements, close.owner()).importEnded(close.id()).write();
+            new EventWriter(connection, close.owner()).importEnded(close.id()).write();
         }
     }
 }

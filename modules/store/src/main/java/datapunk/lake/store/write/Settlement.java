@@ -1,6 +1,8 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.change.TransactionChange;
+import datapunk.lake.store.removal.reading.ReadingRemoval;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;

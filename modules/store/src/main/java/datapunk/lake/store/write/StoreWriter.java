@@ -21,31 +21,36 @@ import datapunk.lake.bus.store.StoreWriteApi.RequestPause;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
-import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
 import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.bus.store.originals.CopiesApi;
+import datapunk.lake.bus.store.removal.DeletionReport;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.change.TransactionChange;
 import datapunk.lake.store.consumer.ChatConsumer;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
+import datapunk.lake.store.day.ItemVersions;
 import datapunk.lake.store.day.Locks;
-import datapunk.lake.store.deletion.UnusedLocalities;
 import datapunk.lake.store.document.DocumentEdits;
 import datapunk.lake.store.gallery.PhotoAnchors;
 import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.removal.arrivals.DeletedItems;
+import datapunk.lake.store.removal.period.Deletion;
+import datapunk.lake.store.removal.reading.KindRemoval;
+import datapunk.lake.store.removal.traces.UnusedLocalities;
 import datapunk.lake.store.rollup.RollupConsumer;
 import datapunk.lake.store.timeline.TimelineConsumer;
 import java.sql.Connection;
@@ -245,12 +250,13 @@ public final class StoreWriter implements AutoCloseable {
         }
         photos.followTimeline(connection, owner, shown);
         var statements = new Statements(connection, StoreWriter.class);
-        long generation = statements.queryLong("generation_next", owner.shard());
+        var change = new TransactionChange(connection, owner, hint);
+        long generation = change.generation();
         if (!shown.photoDays().isEmpty()) {
             int[] days = shown.photoDays().stream().mapToInt(Integer::intValue).toArray();
             statements.update("photo_days_changed", owner.shard(), generation, days);
         }
-        return Optional.of(TransactionChange.logChange(statements, shown.build(owner, generation), hint));
+        return Optional.of(change.log(shown.build(owner, generation)));
     }
 
     /** Lets everything that is derived be derived again, the next time that consumers catch up. */
@@ -358,7 +364,7 @@ public final class StoreWriter implements AutoCloseable {
                         .exception();
             }
             if (gone.stream().anyMatch(Delete.class::isInstance)) {
-                statements.update("deletion_taken_back", shard);
+                new DeletedItems(c, shard).readAgain();
             }
             return new Corrected(ids, Optional.empty(), follow(c, takeBack.owner(), gone));
         });
@@ -374,8 +380,8 @@ public final class StoreWriter implements AutoCloseable {
             return Optional.empty();
         }
         statements.update("names_forget", shard);
-        long generation = statements.queryLong("generation_next", shard);
-        return Optional.of(TransactionChange.logChange(statements, Change.emptied(owner, generation), hint));
+        var change = new TransactionChange(statements.connection(), owner, hint);
+        return Optional.of(change.log(Change.emptied(owner, change.generation())));
     }
 
     /** Undoes an import. */

@@ -5,6 +5,8 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.change.TransactionChange;
+import datapunk.lake.store.removal.reading.ReadingRemoval;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,7 +30,7 @@ final class UndoImport {
         this.statements = new Statements(connection, UndoImport.class);
         this.undo = undo;
         this.shard = undo.owner().shard();
-        this.change = new TransactionChange(statements, undo.owner(), hint);
+        this.change = new TransactionChange(connection, undo.owner(), hint);
     }
 
     /** What an undo did. @param removed number of removed observations */

@@ -35,6 +35,8 @@ import datapunk.lake.model.live.Position;
 import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.change.EventWriter;
+import datapunk.lake.store.change.TransactionChange;
 import datapunk.lake.store.query.KnownLake;
 import datapunk.lake.store.schema.RestoredSchema;
 import datapunk.lake.store.schema.Schema;

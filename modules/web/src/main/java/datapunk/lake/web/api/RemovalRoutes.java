@@ -6,7 +6,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Selection;

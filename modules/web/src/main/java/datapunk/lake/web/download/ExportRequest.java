@@ -4,7 +4,7 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.export.ExportApi;
-import datapunk.lake.bus.store.selection.SelectionApi;
+import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.ObservationKind;

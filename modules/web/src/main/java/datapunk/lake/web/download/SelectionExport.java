@@ -4,7 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.export.ExportApi;
-import datapunk.lake.bus.store.selection.SelectionApi;
+import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.objects.originals.OriginalStore;

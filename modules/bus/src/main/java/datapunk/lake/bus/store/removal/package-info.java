@@ -1,4 +1,4 @@
-/** Hiding and deleting single items. */
+/** Hiding and deleting items, selections and periods. */
 @NullMarked
 package datapunk.lake.bus.store.removal;
 

@@ -2,7 +2,7 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.selection.SelectionApi.SelectedItem;
+import datapunk.lake.bus.store.removal.SelectionApi.SelectedItem;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.LakeSnapshot;
