@@ -34,7 +34,7 @@ public final class EventWriter {
     public static final int RING = 2_000;
 
     /** Number of events that are kept while a webhook waits for them. */
-    static final int MOST_KEPT = 100_000;
+    public static final int MOST_KEPT = 100_000;
 
     /** Named by changes that concern no day. */
     private static final int NO_DAY = 0;
