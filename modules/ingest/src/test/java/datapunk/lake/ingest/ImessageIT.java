@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.testkit.TestDatabase;

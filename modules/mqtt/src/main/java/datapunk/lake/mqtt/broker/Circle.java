@@ -7,7 +7,7 @@ import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
-import datapunk.lake.bus.store.removal.DeletionApi;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.mqtt.flow.GeofenceStates;

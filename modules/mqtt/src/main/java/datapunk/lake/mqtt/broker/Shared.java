@@ -2,7 +2,7 @@ package datapunk.lake.mqtt.broker;
 
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
-import datapunk.lake.bus.store.removal.DeletionApi.DeletedPeriods;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi.DeletedPeriods;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.mqtt.topic.FriendTopics;
 import io.netty.handler.codec.mqtt.MqttQoS;

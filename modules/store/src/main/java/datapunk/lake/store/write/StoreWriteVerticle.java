@@ -17,7 +17,7 @@ import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.CopiesApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
-import datapunk.lake.bus.store.removal.DeletionApi;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi;
 import datapunk.lake.bus.store.repair.RepairApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;

@@ -27,7 +27,7 @@ import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
 import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.bus.store.originals.CopiesApi;
-import datapunk.lake.bus.store.removal.DeletionReport;
+import datapunk.lake.bus.store.removal.deletion.DeletionReport;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;

@@ -11,7 +11,7 @@ import datapunk.lake.bus.store.StoreApi.Correct;
 import datapunk.lake.bus.store.StoreApi.TakeBack;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
-import datapunk.lake.bus.store.removal.DeletionReport;
+import datapunk.lake.bus.store.removal.deletion.DeletionReport;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;

@@ -9,7 +9,7 @@ import datapunk.lake.bus.search.SpendingApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.correction.CorrectionJson;
-import datapunk.lake.bus.store.removal.DeletionApi;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Caller;

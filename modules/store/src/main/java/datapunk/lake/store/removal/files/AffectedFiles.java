@@ -1,8 +1,8 @@
 package datapunk.lake.store.removal.files;
 
-import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
-import datapunk.lake.bus.store.removal.DeletionReport.Action;
-import datapunk.lake.bus.store.removal.DeletionReport.AffectedFile;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.deletion.DeletionReport.Action;
+import datapunk.lake.bus.store.removal.deletion.DeletionReport.AffectedFile;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;

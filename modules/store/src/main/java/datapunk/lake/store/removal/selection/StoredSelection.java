@@ -1,11 +1,11 @@
 package datapunk.lake.store.removal.selection;
 
-import datapunk.lake.bus.store.removal.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.bus.store.removal.SelectionApi.Action;
 import datapunk.lake.bus.store.removal.SelectionApi.Preview;
 import datapunk.lake.bus.store.removal.SelectionApi.Selection;
 import datapunk.lake.bus.store.removal.SelectionApi.Status;
+import datapunk.lake.bus.store.removal.deletion.DeletionApi.OriginalsPolicy;
 import io.vertx.core.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;

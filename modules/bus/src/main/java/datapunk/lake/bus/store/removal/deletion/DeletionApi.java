@@ -1,4 +1,4 @@
-package datapunk.lake.bus.store.removal;
+package datapunk.lake.bus.store.removal.deletion;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
