@@ -1,4 +1,4 @@
-/** What the writer and the readers of an account export agree on. */
+/** What the writers and the readers of an export agree on, and its records as JSON. */
 @NullMarked
 package datapunk.lake.model.export;
 

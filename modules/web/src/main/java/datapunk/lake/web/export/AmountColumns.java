@@ -2,8 +2,9 @@ package datapunk.lake.web.export;
 
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.export.RecordColumns;
+import datapunk.lake.model.export.RecordColumns.Column;
 import datapunk.lake.model.kind.KindGroup;
-import datapunk.lake.web.export.RecordColumns.Column;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;

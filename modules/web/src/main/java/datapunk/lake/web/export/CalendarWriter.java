@@ -4,6 +4,7 @@ import datapunk.lake.model.Item;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.export.RecordWriter;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;

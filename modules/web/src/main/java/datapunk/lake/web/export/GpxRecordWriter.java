@@ -2,6 +2,8 @@ package datapunk.lake.web.export;
 
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.export.RecordColumns;
+import datapunk.lake.model.export.RecordWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,9 @@ package datapunk.lake.web.export;
 
 import com.github.luben.zstd.Zstd;
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.export.RecordColumns;
+import datapunk.lake.model.export.RecordShape;
+import datapunk.lake.model.export.RecordWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

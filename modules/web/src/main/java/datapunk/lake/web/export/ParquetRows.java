@@ -3,6 +3,8 @@ package datapunk.lake.web.export;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.export.RecordColumns;
+import datapunk.lake.model.export.RecordShape;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,10 @@
 package datapunk.lake.web.export;
 
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.export.JsonRecordWriter;
+import datapunk.lake.model.export.RecordColumns;
+import datapunk.lake.model.export.RecordShape;
+import datapunk.lake.model.export.RecordWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;

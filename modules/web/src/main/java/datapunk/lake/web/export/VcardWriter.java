@@ -3,6 +3,7 @@ package datapunk.lake.web.export;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.contact.ContactColumn;
+import datapunk.lake.model.export.RecordWriter;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;

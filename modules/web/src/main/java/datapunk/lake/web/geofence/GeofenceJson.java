@@ -6,7 +6,7 @@ import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Occupant;
 import datapunk.lake.bus.store.geofence.GeofenceVisits;
-import datapunk.lake.web.export.GeometryJson;
+import datapunk.lake.model.export.GeometryJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

@@ -1,4 +1,4 @@
-package datapunk.lake.web.export;
+package datapunk.lake.model.export;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import datapunk.lake.model.ActivitySamples;
@@ -36,7 +36,7 @@ public final class RecordColumns {
                     PositioningMethod::code, method -> method.name().toLowerCase(Locale.ROOT)));
 
     /** The type of a column, and with it the class of its values. */
-    enum Type {
+    public enum Type {
         /** A {@link String}. */
         TEXT,
         /** A {@link Long} of UTC milliseconds. */
@@ -54,7 +54,7 @@ public final class RecordColumns {
     }
 
     /** A column. Its value is null where a record states nothing. */
-    record Column(String name, Type type, Function<Observation, @Nullable Object> value) {}
+    public record Column(String name, Type type, Function<Observation, @Nullable Object> value) {}
 
     private final Map<Long, String> devices;
     private final Map<RecordShape, List<Column>> columns;
@@ -66,7 +66,8 @@ public final class RecordColumns {
                 RecordShape.POINTS, points(), RecordShape.MEASUREMENTS, measurements(), RecordShape.ITEMS, items());
     }
 
-    List<Column> of(RecordShape shape) {
+    /** The columns of a shape. */
+    public List<Column> of(RecordShape shape) {
         return Objects.requireNonNull(columns.get(shape));
     }
 
@@ -139,16 +140,17 @@ public final class RecordColumns {
     }
 
     /** The longitude with all decimals that the source stated; see {@link Fix#fraction}. */
-    static BigDecimal lon(Fix fix) {
+    public static BigDecimal lon(Fix fix) {
         return decimal(CoordinateCodec.lonE9(fix.lon(), fix.fraction()), 9);
     }
 
     /** The same for the latitude. */
-    static BigDecimal lat(Fix fix) {
+    public static BigDecimal lat(Fix fix) {
         return decimal(CoordinateCodec.latE9(fix.lat(), fix.fraction()), 9);
     }
 
-    static @Nullable BigDecimal scaled(int value, int decimals) {
+    /** A stored integer as a decimal, unless it is absent. */
+    public static @Nullable BigDecimal scaled(int value, int decimals) {
         return value == Fix.ScaledMeasurements.NONE ? null : decimal(value, decimals);
     }
 
@@ -159,12 +161,12 @@ public final class RecordColumns {
     }
 
     /** A number without an exponent, unless it is a very large or very small double. */
-    static String number(Object value) {
+    public static String number(Object value) {
         return value instanceof BigDecimal exact ? exact.toPlainString() : value.toString();
     }
 
     /** A time in RFC 3339, always with milliseconds. */
-    static String time(long millis) {
+    public static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis));
     }
 
@@ -172,8 +174,8 @@ public final class RecordColumns {
         return id == Fix.NO_DEVICE ? null : HexFormat.of().toHexDigits(id);
     }
 
-    @Nullable
-    String deviceName(long id) {
+    /** The name of a device, if it has one. */
+    public @Nullable String deviceName(long id) {
         return devices.get(id);
     }
 

@@ -1,4 +1,4 @@
-package datapunk.lake.web.export;
+package datapunk.lake.model.export;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;

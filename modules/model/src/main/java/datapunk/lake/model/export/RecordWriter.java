@@ -1,4 +1,4 @@
-package datapunk.lake.web.export;
+package datapunk.lake.model.export;
 
 import datapunk.lake.model.Observation;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package datapunk.lake.web.export;
+package datapunk.lake.model.export;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Writes one line of JSON for each record: its fields, or a feature (RFC 7946) in a collection. */
-final class JsonRecordWriter implements RecordWriter {
+public final class JsonRecordWriter implements RecordWriter {
     private static final JsonFactory JSON = new JsonFactoryBuilder()
             .rootValueSeparator((String) null)
             .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
@@ -25,7 +25,8 @@ final class JsonRecordWriter implements RecordWriter {
     private final RecordColumns columns;
     private final boolean features;
 
-    JsonRecordWriter(OutputStream target, RecordColumns columns, boolean features) throws IOException {
+    /** Writes features, or else NDJSON. */
+    public JsonRecordWriter(OutputStream target, RecordColumns columns, boolean features) throws IOException {
         this.out = JSON.createGenerator(target);
         this.columns = columns;
         this.features = features;
