@@ -179,6 +179,8 @@ public final class ShareTable {
     private static ShareApi.Shares readAll(List<Row> rows) {
         return new ShareApi.Shares(
                 rows.stream().map(ShareTable::read).toList(),
+                rows.stream()
+                        .collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getInteger("shown_photos"))),
                 rows.stream().collect(Collectors.toMap(row -> row.getUUID("id"), row -> row.getInteger("chat_photos"))),
                 rows.stream()
                         .filter(row -> row.getString("album_name") != null)

@@ -61,6 +61,7 @@ public final class ShareRoutes {
         readAll(ctx)
                 .map(all -> all.shares().stream()
                         .map(share -> describe(share)
+                                .put("photos", all.photos().get(share.id()))
                                 .put("chat_photos", all.chatPhotos().get(share.id()))
                                 .put("album_name", all.albumNames().get(share.id())))
                         .toList())

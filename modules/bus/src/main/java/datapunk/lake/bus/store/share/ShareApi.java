@@ -66,11 +66,13 @@ public final class ShareApi {
     /** Asks for the links of an account. */
     public record ListShares(Owner owner) implements BusMessage {}
 
-    /** The links of an account, how many pictures of chats each has, and the names of their albums that exist. */
-    public record Shares(List<Share> shares, Map<UUID, Integer> chatPhotos, Map<UUID, String> albumNames)
+    /** The links of an account, how many photos and pictures of chats each still has, and the names of their albums that exist. */
+    public record Shares(
+            List<Share> shares, Map<UUID, Integer> photos, Map<UUID, Integer> chatPhotos, Map<UUID, String> albumNames)
             implements BusMessage {
         public Shares {
             shares = List.copyOf(shares);
+            photos = Map.copyOf(photos);
             chatPhotos = Map.copyOf(chatPhotos);
             albumNames = Map.copyOf(albumNames);
         }
