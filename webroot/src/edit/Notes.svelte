@@ -12,7 +12,7 @@
   import { anchorOf, isOn } from '../logic/editing'
   import { count } from '../words/format'
   import NoteText from '../parts/NoteText.svelte'
-  import { correct } from '../state/corrections.svelte'
+  import { correct, deleteNote } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 
@@ -42,7 +42,7 @@
 
   const slots = $derived.by(() => {
     const notes = (all ?? []).filter((note) => isOn(note, anchor, placeId))
-    return (notes.length ? notes : [{ ...anchor, text: '' }]).map((note) => ({ anchor: anchorOf(note), key: JSON.stringify(anchorOf(note)), text: note.text }))
+    return (notes.length ? notes : [{ ...anchor, id: '', text: '' }]).map((note) => ({ id: note.id, anchor: anchorOf(note), key: JSON.stringify(anchorOf(note)), text: note.text }))
   })
   $effect(() => onload?.(slots.some((slot) => slot.text)))
   type Slot = (typeof slots)[number]
@@ -57,7 +57,8 @@
   async function save(slot: Slot, text: string) {
     if (busy || text.length > LONGEST) return
     busy = true
-    const isSaved = text === slot.text || (await correct([{ kind: 'set-note', ...slot.anchor, text }], text ? s.saved : s.deleted))
+    const note = { kind: 'set-note' as const, ...slot.anchor, text: text || slot.text }
+    const isSaved = text === slot.text || (await (text ? correct([note], s.saved) : deleteNote(slot.id, note, s.deleted)))
     if (isSaved) await load()
     busy = false
     if (isSaved) await edit(slot, undefined)

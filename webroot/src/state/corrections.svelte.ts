@@ -30,6 +30,19 @@ export async function correct(corrections: Correction[], said: string, onrefused
   }
 }
 
+/** Deletes a note, which erases all its texts. The undo therefore writes the last one again. */
+export async function deleteNote(id: string, note: Correction, said: string): Promise<boolean> {
+  try {
+    const ids = await api.correct([{ ...note, text: '' }])
+    await shown()
+    toasts.info(said, { label: w.undo, run: () => undo(ids, [{ id: id, correction: note }]) })
+    return true
+  } catch (e) {
+    lake.report(e)
+    return false
+  }
+}
+
 /** Saves many corrections, whose undo takes one request instead of one each. Returns whether it worked. */
 export async function correctBatch(corrections: Correction[], said: string): Promise<boolean> {
   try {

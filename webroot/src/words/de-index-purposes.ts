@@ -6,6 +6,7 @@ export const purposes = {
   immich_server_pkey: 'Findet den Immich-Server eines Kontos.',
   map: 'Zählt die Punkte je Kartenzelle, für Kacheln und Abfragen nach Gebiet.',
   provenance: 'Hält fest, welche Datei welchen Datensatz enthält, zum Rückgängigmachen.',
+  removal_log_pkey: 'Findet Widerrufe und Löschungen, die eine Wiederherstellung beibehält.',
   removed_item_entry: 'Findet die Markierungen eines ausgeblendeten oder gelöschten Eintrags.',
   selection_item_pkey: 'Liest die nächsten Einträge einer Auswahl.',
   selection_pkey: 'Findet eine Auswahl.',

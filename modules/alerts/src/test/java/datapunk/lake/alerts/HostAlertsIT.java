@@ -157,6 +157,6 @@ class HostAlertsIT extends AlertTestCase {
         var places = new BackupPlaces(data, new BackupFolder(target), Buckets.NONE);
         Instant created = Instant.now().minus(Duration.ofDays(7));
         var config = new BackupConfig(places, new Retention(2, 0), 0, created, Duration.ZERO, Duration.ofMillis(20));
-        return new BackupModule(lake.vertx, lake.bus, backedUp, config);
+        return new BackupModule(lake.vertx, lake.bus, backedUp, config, Optional.empty());
     }
 }

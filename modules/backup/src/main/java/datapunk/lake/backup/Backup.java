@@ -8,6 +8,7 @@ import datapunk.lake.backup.files.Transfer;
 import datapunk.lake.backup.files.UnreadableException;
 import datapunk.lake.backup.key.Protection;
 import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.log.LaterRemovals;
 import datapunk.lake.objects.ObjectStore;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -79,6 +80,12 @@ public record Backup(Entry entry, Manifest manifest, Protection protection) {
             throw new UnreadableException(location + " is damaged", e);
         }
         return Manifest.parse(text.toString(StandardCharsets.UTF_8), location, reader);
+    }
+
+    /** Where a restore looks for the removal log. */
+    public LaterRemovals.Origin origin() {
+        return new LaterRemovals.Origin(
+                entry.target().store(), protection, manifest.contents().migrations());
     }
 
     /** Its path or URL. */

@@ -1,5 +1,6 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.backup.log.LaterRemovals;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.pg.Database;
@@ -29,9 +30,16 @@ public final class LakeRestore {
     private final Path data;
     private final String folderId;
     private final Progress progress;
+    private final LaterRemovals removals;
 
     /** Restores into this data folder. @param folderId its id */
     public LakeRestore(Path data, String folderId, Progress progress) {
+        this(data, folderId, progress, LaterRemovals.keeping(data));
+    }
+
+    /** The same, with somebody who decides about later deletions. */
+    public LakeRestore(Path data, String folderId, Progress progress, LaterRemovals removals) {
+        this.removals = removals;
         this.data = data;
         this.folderId = folderId;
         this.progress = progress;
@@ -50,6 +58,11 @@ public final class LakeRestore {
     /** Where progress is reported. */
     public Progress progress() {
         return progress;
+    }
+
+    /** What was revoked and deleted after the time that is restored. */
+    public LaterRemovals removals() {
+        return removals;
     }
 
     /** The name for a database that is set aside now. */
@@ -177,9 +190,7 @@ public final class LakeRestore {
             server.programs(); // fails if they are no longer installed
             // Its period in the archive has ended. The next start begins a new one.
             server.setParameters(List.of());
-            if (PostgresUpgrade.isAside(aside)) {
-                renew(aside);
-            }
+            prepare(aside);
             return exchange(swap, aside);
         } catch (IOException e) {
             throw failed(data, e);
@@ -187,13 +198,17 @@ public final class LakeRestore {
     }
 
     /** The database from before an upgrade has the identity of its successor, by which caches would confuse them. */
-    private void renew(Path folder) {
-        try (var server = PrivatePostgres.startIn(folder, ServerSettings.forLake())) {
+    private void prepare(Path aside) {
+        try (var server = PrivatePostgres.startIn(aside, ServerSettings.forLake())) {
             var database = Database.at(server.url());
-            Schema.prepare(database);
             try (Connection connection = database.openChecked()) {
-                RestoredSchema.keepShards(connection, RestoredSchema.readShards(data));
-                RestoredSchema.adopt(connection, folderId, folderId);
+                if (PostgresUpgrade.isAside(aside)) {
+                    connection.rollback();
+                    Schema.prepare(database);
+                    RestoredSchema.keepShards(connection, RestoredSchema.readShards(data));
+                    RestoredSchema.adopt(connection, folderId, folderId);
+                }
+                removals.applyToAside(connection);
             } catch (SQLException e) {
                 throw database.explain(e);
             }

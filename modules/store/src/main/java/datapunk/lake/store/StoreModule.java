@@ -28,6 +28,7 @@ import datapunk.lake.store.place.PlaceNameVerticle;
 import datapunk.lake.store.purge.PurgeVerticle;
 import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.removal.selection.SelectionVerticle;
+import datapunk.lake.store.restore.DeletionReplay;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.throttle.SqlThreads;
@@ -141,7 +142,8 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> deploy(new FamilyVerticle(bus, pool, writes)))
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(
                         bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))
-                .onSuccess(deployments::add);
+                .onSuccess(deployments::add)
+                .compose(id -> deploy(new DeletionReplay(bus, database)));
     }
 
     private Future<Integer> prepareSchema() {

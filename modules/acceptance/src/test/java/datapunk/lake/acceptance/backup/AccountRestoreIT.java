@@ -4,6 +4,7 @@ import static datapunk.lake.acceptance.support.MemberLake.json;
 import static datapunk.lake.acceptance.support.RestorableMember.awaitHits;
 import static datapunk.lake.acceptance.support.RestorableMember.checksums;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -179,7 +180,7 @@ class AccountRestoreIT {
         stop();
         Map<String, String> others = checksums(database, OTHERS);
 
-        JsonObject restored = succeed(program.run("restore", backup, "--account", "anna", "--json"))
+        JsonObject restored = succeed(program.run("restore", backup, "--account", "anna", "--json", "--undo-deletions"))
                 .json();
 
         assertEquals(others, checksums(database, OTHERS));
@@ -219,9 +220,15 @@ class AccountRestoreIT {
 
     @Test
     @Tag("slow")
-    void theBackupMadeBeforeARestoreUndoesIt() throws Exception {
+    void aMembersDeletionsHoldAndTheBackupMadeBeforeARestoreUndoesIt() throws Exception {
         var anna = new RestorableMember(lake, "Anna", folder);
         String backup = backUp();
+        var http = new LakeHttp(lake);
+        String email = http.json("/api/search?q=zeppelinAnna")
+                .getJsonArray("results")
+                .getJsonObject(0)
+                .getString("id");
+        json(200, http.post("/api/items/delete", JsonObject.of("ids", List.of(email), "originals", "keep")));
         new LakeHttp(lake).upload(new Upload(Takeout.file(folder.resolve("more.json"), Takeout.records(300, 310))));
         List<String> files = originals(2);
         stop();
@@ -229,6 +236,8 @@ class AccountRestoreIT {
                 .json()
                 .getString("previous");
         start();
+        lake.switchTo(anna.member.token());
+        assertFalse(http.text("/api/export?kind=items").contains("zeppelinAnna"));
         Await.until("the later upload is deleted", () -> originals(2).size() < files.size());
         stop();
 
@@ -237,7 +246,8 @@ class AccountRestoreIT {
         start();
         lake.switchTo(anna.member.token());
         assertEquals(310, lake.client.summary().getLong("fixes"));
-        assertEquals(files, originals(2));
+        assertTrue(originals(2)
+                .contains(new Sha256().add(folder.resolve("more.json")).hex()));
     }
 
     @Test

@@ -114,8 +114,8 @@ class BackupIT {
                 assertEquals(1, refused.code());
                 assertTrue(refused.err().contains("./lake stop"), refused::err);
             }
-            JsonObject restored =
-                    done(program.run("restore", "--json", usb.toString())).json();
+            JsonObject restored = done(program.run("restore", "--json", "--undo-deletions", usb.toString()))
+                    .json();
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 assertEquals(before, DatabaseContent.of(database(data())));
                 assertEquals(2, originals(data()).size());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.AuthenticatorApp;
+import datapunk.lake.acceptance.support.ChangingFolder;
 import datapunk.lake.acceptance.support.ConnectionClient;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeProgram;
@@ -15,9 +16,11 @@ import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.key.KeyFile;
 import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.Dovecot;
+import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -27,6 +30,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lake as the only home of its data: everything returns from a backup and the recovery key. */
+/** A lake as the only home of its data: everything returns from a backup and the recovery key, except what was
+ * revoked or deleted since. */
 @Tag("integrity")
 class CompleteBackupIT {
     private static final String PASSWORD = "correct horse battery";
@@ -86,6 +91,7 @@ class CompleteBackupIT {
             String connection;
             String imported;
             AuthenticatorApp app;
+            LaterChanges changes;
 
             try (var lake = LakeUnderTest.fresh(data);
                     var program = new LakeProgram(data, lake.database().url())) {
@@ -94,6 +100,7 @@ class CompleteBackupIT {
                 connection = client.add(ConnectionClient.describeMailbox(server, "moving"));
                 assertEquals("synced", client.awaitResult(connection));
                 imported = lake.load(zip, pictures).getString("id");
+                changes = new LaterChanges(lake, folder);
                 assertPrints(0, "2 files", program.run("backup", "--folders"));
                 Files.delete(pictures.resolve("lost.png"));
 
@@ -107,6 +114,7 @@ class CompleteBackupIT {
                 assertTrue(result.err().contains("Recovery key: " + shown), result::err);
                 Files.writeString(key, shown.toLowerCase(Locale.ROOT).replace('-', ' '), StandardCharsets.UTF_16);
                 assertPrints(0, "is confirmed", program.run("backup", "--confirm-key", "--key-file", key.toString()));
+                changes.make(lake);
             }
             DurableFiles.delete(machine);
 
@@ -119,6 +127,8 @@ class CompleteBackupIT {
                 CommandResult restored = program.run("restore", usb, "--key-file", key.toString());
                 assertPrints(0, "1 file could not be restored", restored);
                 assertPrints(0, pictures.resolve("lost.png").toString(), restored);
+                LaterChanges.DELETIONS.forEach(deletion -> assertPrints(0, deletion, restored));
+                assertPrints(0, "repeat this command with --undo-deletions", restored);
                 assertTrue(Files.readAllLines(moved.resolve("lake.properties"))
                         .containsAll(List.of("lake.oidc.name=\"Our #1\"", "#lake.originals.url=")));
             }
@@ -129,13 +139,42 @@ class CompleteBackupIT {
                 }
                 assertWhole(lake, app);
                 assertEquals("synced", new ConnectionClient(lake.url(), lake.localKey()).sync(connection, false));
+                changes.assertHeld(lake);
             }
+            assertRestoresWithADamagedLog(usb, key);
+        }
+    }
+
+    private void assertRestoresWithADamagedLog(String usb, Path key) throws Exception {
+        Path log = ChangingFolder.list(Path.of(usb)).stream()
+                .filter(file -> file.getFileName().toString().startsWith("removals-"))
+                .findFirst()
+                .orElseThrow();
+        String entries = OtherPrograms.run(
+                folder,
+                "sh",
+                "-c",
+                "gpg -q --homedir . --batch --no-autostart --passphrase \"$0\" -d \"$1\" | gunzip",
+                new KeyFile(folder.resolve("moved")).show().text(),
+                log.toString());
+        assertTrue(
+                entries.contains("\"period\"")
+                        && !entries.toLowerCase(Locale.ROOT).contains("vex"),
+                entries);
+
+        byte[] bytes = Files.readAllBytes(log);
+        Files.write(log, Arrays.copyOf(bytes, bytes.length - 1));
+        try (var program =
+                new LakeProgram(folder.resolve("third"), TestServers.database().url())) {
+            CommandResult restored = program.run("restore", usb, "--key-file", key.toString());
+            assertPrints(0, log + " is unreadable", restored);
+            assertPrints(0, "all that the backup has is back", restored);
         }
     }
 
     private void assertWhole(LakeUnderTest lake, AuthenticatorApp app) throws Exception {
         var media = new MediaLake(lake);
-        String feed = lake.database().queryText("select min(feed) from item i join stream s on s.id = i.stream");
+        String feed = lake.database().queryText("select min(feed) from stream where kind = 'media'");
         for (var photo : photos.entrySet()) {
             assertArrayEquals(
                     photo.getValue(), media.bytes(media.url(feed, photo.getKey()) + "/original"), photo.getKey());

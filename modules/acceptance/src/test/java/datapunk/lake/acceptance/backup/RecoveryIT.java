@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,7 @@ class RecoveryIT {
             RecoveryProbe before = lake.up();
             String key = before.device("Phone");
             String tulips = before.email(folder, "tulips");
+            before.email(folder, "lilies");
             assertWaitsForTheKey(lake, before);
             lake.confirmKey();
             before.awaitRecoverable();
@@ -50,9 +52,10 @@ class RecoveryIT {
             }
             assertEquals(numbers(40), before.points());
             assertEquals(40, points(before));
-            assertEquals(List.of("roses"), before.emails());
+            assertEquals(Set.of("lilies", "roses"), Set.copyOf(before.emails()));
             lake.stop();
             assertEncrypted(lake);
+            assertTrue(Stream.of(lake.archive.toFile().list()).anyMatch(name -> name.startsWith("removals-")));
 
             refused(lake.tryRestore("2001-02-03T04:05Z"), "before the oldest base backup", " to now");
             JsonObject result = lake.restore(time);
@@ -63,7 +66,7 @@ class RecoveryIT {
             RecoveryProbe after = lake.up();
             assertEquals(numbers(20), after.points());
             assertEquals(20, points(after));
-            assertEquals(List.of("tulips"), after.emails());
+            assertEquals(List.of("lilies"), after.emails(), "the undo holds");
             after.send(key, 20);
             assertEquals(numbers(21), after.points());
         }
@@ -83,8 +86,11 @@ class RecoveryIT {
         try (Stream<Path> all = Files.walk(lake.archive)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 try (InputStream in = Files.newInputStream(file)) {
-                    // pgBackRest's format is that of OpenSSL.
-                    assertEquals("Salted__", new String(in.readNBytes(8), StandardCharsets.US_ASCII), file::toString);
+                    // pgBackRest's format is that of OpenSSL. The removal log begins with OpenPGP's session key.
+                    String start = file.toString().endsWith(".gpg") ? "[\\x8c\\xc3].*" : "Salted__";
+                    assertTrue(
+                            new String(in.readNBytes(8), StandardCharsets.ISO_8859_1).matches("(?s)" + start),
+                            file::toString);
                 }
             }
         }

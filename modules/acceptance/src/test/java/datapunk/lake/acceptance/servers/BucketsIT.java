@@ -201,7 +201,7 @@ class BucketsIT extends SharedOriginalsIT {
                     "--confirm-key",
                     "--key-file",
                     folder.resolve("data/backup.key.unconfirmed").toString()));
-            var restored = done(program.run("restore", backup, "--account", "Anna", "--json"));
+            var restored = done(program.run("restore", backup, "--account", "Anna", "--json", "--undo-deletions"));
             assertTrue(restored.json().getString("previous").startsWith(url), restored::toString);
             assertEquals(List.of("2/" + hash), stored());
             try (var lake = host("data")) {
@@ -227,6 +227,7 @@ class BucketsIT extends SharedOriginalsIT {
             done(program.run(
                     "restore",
                     backup,
+                    "--undo-deletions",
                     "--key-file",
                     folder.resolve("data/backup.key.unconfirmed").toString()));
             proxy.repair();

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.backup.BackupText;
+import datapunk.lake.app.cli.backup.DeletionChoice;
 import datapunk.lake.app.cli.backup.RecoveryKeyOption;
 import datapunk.lake.app.cli.backup.RestoreText;
 import datapunk.lake.app.cli.options.CommandException;
@@ -16,6 +17,7 @@ import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.PostgresUpgrade;
+import datapunk.lake.backup.log.LaterRemovals;
 import datapunk.lake.backup.restore.BackupRestore;
 import datapunk.lake.backup.restore.ConnectionsKeyFile;
 import datapunk.lake.model.program.CommandName;
@@ -43,6 +45,8 @@ import picocli.CommandLine.Parameters;
             "",
             "The backup is restored next to the current data and verified before it replaces it. An"
                     + " interrupted restore leaves the lake unchanged.",
+            "What was revoked since the backup stays revoked. What was deleted is listed, and returns only if you"
+                    + " agree.",
             "An encrypted backup needs the recovery key. A new data folder asks for it.",
             "Recovery to a point in time needs an archive: set lake.recovery.archive, or archive in the cluster file.",
             "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link",
@@ -99,6 +103,9 @@ final class RestoreCommand implements Callable<Integer> {
     private @Nullable String drop;
 
     @Mixin
+    private DeletionChoice deletions = new DeletionChoice();
+
+    @Mixin
     private DeletionGuard guard = new DeletionGuard();
 
     @Override
@@ -120,8 +127,9 @@ final class RestoreCommand implements Callable<Integer> {
             RootFolderCheck.checkRestore(config);
         }
         Terminal out = options.terminal();
-        var backups = new LakeBackups(config, BackupText.showProgress(out));
-        var archive = new PointInTime(config, backups.restore(), out, options.json, () -> key.ask(options));
+        var removals = new LaterRemovals(config.data(), report -> replaces && deletions.decide(report, options));
+        var backups = new LakeBackups(config, BackupText.showProgress(out), removals);
+        var archive = new PointInTime(options, backups.restore(), deletions, () -> key.ask(options));
         if (target.isPresent()) {
             archive.recover(target.get(), dryRun);
         } else if (drop != null) {
@@ -139,6 +147,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private void checkArguments() {
+        deletions.check();
         if (from != null && to != null) {
             throw new UsageException("Unexpected argument \"" + from
                     + "\". Give either a backup or --to, and put a time with spaces in quotes.");
@@ -178,6 +187,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         JsonObject result = member.run(
                 backups.open(from, false, () -> key.ask(options)), backups, new RestoreText(options.config(), out));
+        deletions.sayOutcome(out, result);
         archive.sayStart();
         if (options.json) {
             System.out.println(result.encode());
@@ -213,8 +223,7 @@ final class RestoreCommand implements Callable<Integer> {
             result.put("missingFiles", missing.size()).put("missing", new JsonArray(missing));
         }
         aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
-        out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
-        out.say("If you disabled, reset or deleted a member after this backup, do that again too.");
+        deletions.sayOutcome(out, result);
         archive.sayStart();
         if (options.json) {
             System.out.println(

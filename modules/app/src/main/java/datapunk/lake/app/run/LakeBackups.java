@@ -15,6 +15,8 @@ import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.files.UnreadableException;
 import datapunk.lake.backup.key.KeyFile;
 import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.log.LaterRemovals;
+import datapunk.lake.backup.log.LogCopy;
 import datapunk.lake.backup.place.BackupChoices;
 import datapunk.lake.backup.place.BackupFinder;
 import datapunk.lake.backup.place.BackupPlaces;
@@ -28,13 +30,17 @@ import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.store.audit.BackupEntries;
+import datapunk.lake.store.schema.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -45,9 +51,16 @@ import java.util.function.Supplier;
 public final class LakeBackups {
     private final LakeConfig config;
     private final Progress progress;
+    private final LaterRemovals removals;
 
     /** Those of the lake with this configuration. */
     public LakeBackups(LakeConfig config, Progress progress) {
+        this(config, progress, LaterRemovals.keeping(config.data()));
+    }
+
+    /** The same, with somebody who decides about the deletions since a backup. */
+    public LakeBackups(LakeConfig config, Progress progress, LaterRemovals removals) {
+        this.removals = removals;
         this.config = config;
         this.progress = progress;
     }
@@ -62,10 +75,30 @@ public final class LakeBackups {
         Backup written = withDatabase(lake -> {
             Backup backup = new BackupWriter(lake, order, progress).write();
             BackupEntries.add(lake.database());
+            copyRemovalLog(lake, backup);
             return backup;
         });
         places().records().addBackup(written);
         return written;
+    }
+
+    /** The older backups at that destination need the log, and its disk may be unplugged at once. */
+    private static void copyRemovalLog(BackedUpLake lake, Backup backup) {
+        var database = new Database(lake.database());
+        try (Connection connection = database.open()) {
+            Optional<LogCopy> copy =
+                    Schema.isCurrent(connection) ? LogCopy.save(connection, lake.data()) : Optional.empty();
+            if (copy.isPresent()) {
+                copy.get().copyTo(backup.entry().target().store(), backup.protection(), lake.data());
+            }
+        } catch (IOException e) {
+            throw new BackupException(
+                    "The backup is in " + backup.location() + ", but the log of revocations and deletions could not be"
+                            + " written beside it: " + e.getMessage() + ". Check whether the disk is full.",
+                    e);
+        } catch (SQLException e) {
+            throw database.explain(e);
+        }
     }
 
     /** Lists the folders that the lake reads in place. */
@@ -98,9 +131,9 @@ public final class LakeBackups {
 
     /** Restores one member while no lake is running. */
     public AccountRestore.Result restoreAccount(Backup backup, AccountChoice choice) {
-        return withDatabase(
-                lake -> new AccountRestore(new LakeRestore(config.data(), lake.folderId(), progress), lake, places())
-                        .restore(backup, choice));
+        return withDatabase(lake -> new AccountRestore(
+                        new LakeRestore(config.data(), lake.folderId(), progress, removals), lake, places())
+                .restore(backup, choice));
     }
 
     /** Fails unless the data folder has a lake. */
@@ -232,6 +265,6 @@ public final class LakeBackups {
     /** The restorations of this data folder, which is created if it is absent. */
     public LakeRestore restore() {
         openLog();
-        return new LakeRestore(config.data(), DataFolderId.of(config.data()), progress);
+        return new LakeRestore(config.data(), DataFolderId.of(config.data()), progress, removals);
     }
 }

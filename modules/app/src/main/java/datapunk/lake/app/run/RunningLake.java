@@ -253,7 +253,8 @@ public final class RunningLake implements AutoCloseable {
                         config.backupPlaces(),
                         config.backup().retention(),
                         config.backup().verifyDays(),
-                        DataFolderId.created(lake.data())));
+                        DataFolderId.created(lake.data())),
+                config.storage().recovery().archive());
     }
 
     /** Returns the owner's access token if this start has created the account. */

@@ -7,6 +7,7 @@ import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.Reason;
 import datapunk.lake.backup.key.RecoveryKey;
+import datapunk.lake.backup.log.LaterRemovals;
 import datapunk.lake.backup.place.BackupPlaces;
 import datapunk.lake.backup.write.BackupOrder;
 import datapunk.lake.backup.write.BackupWriter;
@@ -62,13 +63,14 @@ final class SchemaUpdate {
             }
             steps.print("  updating the database …");
         });
-        updateFolderRows(database, lake);
+        followDataFolder(database, lake);
     }
 
-    private static void updateFolderRows(Database database, BackedUpLake lake) {
+    private static void followDataFolder(Database database, BackedUpLake lake) {
         try (Connection connection = database.open()) {
             new DataFolderRows(connection, lake.data(), lake.folderId())
                     .update(path -> DataFolderId.isOther(path, lake.folderId()));
+            LaterRemovals.holdRevocations(connection, lake.data());
         } catch (SQLException e) {
             throw database.explain(e);
         } catch (IOException e) {

@@ -124,6 +124,7 @@ public final class AccountRestore {
                     + " Restore the member on the shard that the coordinator lists; this backup works there too.");
         }
         boolean exists = member.findIn(accounts).isPresent();
+        restore.removals().applyToMember(source, backup.origin(), member.owner(), target, exists);
         Optional<String> previous = exists ? Optional.of(backUp()) : Optional.empty();
         requireReady(target); // again, because another host may have started meanwhile
 

@@ -10,18 +10,28 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Makes and verifies backups while the lake runs, reports on them, and answers the Settings page. */
 public final class BackupModule implements LakeModule {
+    /** How long a stop waits for the last copies of the removal log. */
+    private static final Duration LAST_COPY = Duration.ofSeconds(15);
+
     private final Vertx vertx;
     private final Bus bus;
     private final BackupCalls calls;
     private final Thread thread;
+    private final LogKeeper keeper;
+    private final Thread keeperThread;
 
-    /** The backups of this lake. */
-    public BackupModule(Vertx vertx, Bus bus, BackedUpLake lake, BackupConfig config) {
+    /** The backups of this lake, which may also have an archive for point-in-time recovery. */
+    public BackupModule(Vertx vertx, Bus bus, BackedUpLake lake, BackupConfig config, Optional<Path> archive) {
+        this.keeper = new LogKeeper(lake, config, archive);
+        this.keeperThread = Thread.ofVirtual().name("lake-removal-log").unstarted(keeper);
         this.vertx = vertx;
         this.bus = bus;
         var nightly = new NightlyBackups(lake, config, report -> {
@@ -50,6 +60,7 @@ public final class BackupModule implements LakeModule {
         bus.answer(BackupApi.EXCLUDE, exclusion -> run(() -> calls.exclude(exclusion)));
         bus.answer(BackupApi.START, start -> run(() -> calls.start(start)));
         thread.start();
+        keeperThread.start();
         return Future.succeededFuture();
     }
 
@@ -67,7 +78,11 @@ public final class BackupModule implements LakeModule {
     @Override
     public Future<?> stop() {
         thread.interrupt();
+        keeper.stop();
         return run(() -> {
+            if (!keeperThread.join(LAST_COPY)) {
+                keeperThread.interrupt();
+            }
             thread.join();
             return thread;
         });

@@ -85,6 +85,11 @@ public record BackupPlaces(Path data, BackupTarget configured, Buckets buckets) 
                 .open(url));
     }
 
+    /** The backups at a {@linkplain BackupTarget#location() location}. */
+    public BackupTarget at(String location) {
+        return BucketUrl.isUrl(location) ? at(BucketUrl.parse(location)) : new BackupFolder(Path.of(location));
+    }
+
     /** Creates a folder that the user has named, unless its disk seems to be unplugged. */
     public void create(BackupFolder folder) throws IOException {
         Path path = folder.path();

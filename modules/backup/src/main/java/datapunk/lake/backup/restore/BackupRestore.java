@@ -151,12 +151,13 @@ public record BackupRestore(LakeRestore lake, FileStores stores, Backup backup) 
         }
     }
 
-    private static FileCounts fill(CheckedDump dump, FileRestore files, DatabaseAddress address, int jobs)
-            throws IOException {
+    private FileCounts fill(CheckedDump dump, FileRestore files, DatabaseAddress address, int jobs) throws IOException {
         dump.fill(address, jobs);
         var database = new Database(address);
         try (Connection connection = database.openChecked()) {
-            return files.settle(connection);
+            FileCounts counts = files.settle(connection);
+            lake.removals().applyTo(connection, backup.origin());
+            return counts;
         } catch (SQLException e) {
             throw database.explain(e);
         }

@@ -2,6 +2,8 @@ package datapunk.lake.recovery.restore;
 
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.LakeRestore;
+import datapunk.lake.backup.key.Protection;
+import datapunk.lake.backup.log.LaterRemovals;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.recovery.ManagedStanza;
@@ -83,7 +85,7 @@ public final class SideRecovery {
         }
         side.verifyPages();
         side.resetPassword();
-        return new Recovered(backup.label(), lastCommit, prepare(folder), Optional.empty());
+        return new Recovered(backup.label(), lastCommit, prepare(folder, access), Optional.empty());
     }
 
     /** Skips the backups that pgBackRest itself finds to be on an abandoned timeline. */
@@ -138,7 +140,7 @@ public final class SideRecovery {
     }
 
     /** Reads every table, migrates the schema and gives the lake a new identity. Returns the number of points. */
-    private long prepare(PostgresFolder folder) {
+    private long prepare(PostgresFolder folder, Access access) {
         lake.progress().at("preparing the database", 0);
         try (var server = PrivatePostgres.startIn(folder.path(), ServerSettings.forLake())) {
             var database = Database.at(server.url());
@@ -154,6 +156,12 @@ public final class SideRecovery {
                         .orElse(lake.folderId());
                 RestoredSchema.keepShards(connection, RestoredSchema.readShards(lake.data()));
                 RestoredSchema.adopt(connection, before, lake.folderId());
+                Optional<Vault> vault = access.vault();
+                var origin = LaterRemovals.Origin.in(
+                        vault.map(Vault::archive).orElse(lake.data()),
+                        new Protection(vault.flatMap(Vault::key)),
+                        contents.migrations());
+                lake.removals().applyTo(connection, origin);
                 return contents.fixes();
             } catch (SQLException e) {
                 throw database.explain(e);

@@ -52,6 +52,8 @@ public final class PositionRedactor {
 
     private static final List<String> PLACE_OF_POST = List.of("place", "source_place");
 
+    private static final List<String> PLACES_OF_BOOKING = List.of("town", "country", "from", "to");
+
     /** Saved places have the coordinates of the place, wherever the user was when saving it. */
     private static final String SAVED_PLACES = "google.places";
 
@@ -90,6 +92,10 @@ public final class PositionRedactor {
         if (isPost || item.kind().isInConversation()) {
             texts = withoutSharedPlaces(texts, members.remove("isLocation") != null);
             changed |= !texts.equals(item.texts());
+        }
+        if (item.kind() == ObservationKind.BOOKING) {
+            texts = withoutAddress(texts, new JsonObject(attributes));
+            changed |= members.keySet().removeAll(PLACES_OF_BOOKING) || !texts.equals(item.texts());
         }
         List<String> links =
                 texts.links().stream().filter(link -> !isMapLink(link)).toList();
@@ -131,6 +137,16 @@ public final class PositionRedactor {
                         .filter(link -> !isLocation && !MapLinks.isPlace(link))
                         .toList(),
                 texts.media());
+    }
+
+    /** The text of a booking lists its addresses, stations or the fields of its pass, and then its seller and reference. */
+    private static Texts withoutAddress(Texts texts, JsonObject attributes) {
+        String body = texts.body()
+                .lines()
+                .filter(line ->
+                        line.equals(attributes.getValue("seller")) || line.equals(attributes.getValue("reference")))
+                .collect(Collectors.joining("\n"));
+        return new Texts(texts.title(), body, texts.people(), texts.links(), texts.media());
     }
 
     /** The text of a calendar entry begins with its first {@code LOCATION}. */

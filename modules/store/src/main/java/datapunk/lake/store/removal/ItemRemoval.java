@@ -133,6 +133,15 @@ public final class ItemRemoval {
         return countMissing(entries, parts);
     }
 
+    /** See {@link RemovalApi#REPEAT}. */
+    Done repeat(List<ItemId> entries) throws SQLException {
+        String[] ids = EntryMarks.toTexts(entries);
+        List<Part> parts = Part.read(statements, "logged_marks", shard, ids);
+        statements.update("mark_deleted", shard, ids);
+        erase(Set.copyOf(entries), Set.copyOf(parts), OriginalsPolicy.AUTO, false);
+        return Done.DONE;
+    }
+
     /** Removes the stored items of entries that are marked as deleted, with everything that repeats them. */
     private Erased erase(Set<ItemId> entries, Set<Part> stored, OriginalsPolicy originals, boolean withAttachments)
             throws SQLException {

@@ -70,6 +70,7 @@ public final class RemovalVerticle extends VerticleBase {
                 RemovalApi.HIDE,
                 asked -> entries(asked).compose(found -> write(asked.owner(), false, removal -> removal.hide(found))));
         bus.answer(RemovalApi.DELETE, this::delete);
+        bus.answer(RemovalApi.REPEAT, asked -> write(asked.owner(), false, removal -> removal.repeat(asked.entries())));
         bus.answer(RemovalApi.RESTORE, asked -> write(asked.owner(), false, removal -> removal.restore(asked.ids())));
         bus.answer(
                 RemovalApi.WITHDRAW,

@@ -125,7 +125,9 @@ public final class Schema {
             "V110_kind_groups",
             "V111_no_cell_day",
             "V112_import_gains",
-            "V113_automatic_rereads");
+            "V113_automatic_rereads",
+            "V114_removal_log",
+            "V115_deleted_notes");
 
     private Schema() {}
 

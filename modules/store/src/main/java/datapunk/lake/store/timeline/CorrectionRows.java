@@ -91,13 +91,17 @@ final class CorrectionRows {
                 .toList();
     }
 
-    /** Stores a correction; an impossible move, or an edit of a home or trip that does not exist, is a fault. */
+    /** Stores a correction; an impossible move, or an edit of a home or trip that does not exist, is a fault. Deleting a
+     * note deletes all its texts. */
     void add(UUID id, Correction sent) throws SQLException {
         if (sent instanceof LifeEdit edit) {
             requireTarget(edit);
         }
         Correction correction = sent instanceof AddMove move ? complete(move) : sent;
         insert(id, correction, CorrectionJson.of(correction).encode(), null);
+        if (correction instanceof SetNote note && note.text().isEmpty()) {
+            new Statements(connection, CorrectionRows.class).update("note_versions_delete", shard, id);
+        }
     }
 
     /** Stores a correction of an export as it is, and returns whether it is new. */

@@ -2,6 +2,7 @@ package datapunk.lake.store.transfer;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.restore.RemovalLog;
 import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.schema.AccountTable.Restore;
 import java.sql.Connection;
@@ -47,6 +48,7 @@ public final class RestoredAccount {
     /** Completes the load, in its transaction. */
     public void settle() throws SQLException {
         lake.execute("restore_record", owner.shard(), exists);
+        new RemovalLog(lake.connection()).replaceDeletions(new RemovalLog(backup.connection()), owner);
         if (!exists) {
             lake.execute("restore_unconfirmed", owner.shard());
         }

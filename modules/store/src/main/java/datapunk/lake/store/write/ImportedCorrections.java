@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.NoteSubject;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.timeline.TimelineConsumer;
@@ -11,7 +12,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Stores the live devices and corrections of an export, within the caller's transaction. */
 final class ImportedCorrections {
@@ -46,7 +49,7 @@ final class ImportedCorrections {
                     total.value());
         }
         List<Correction> added = new ArrayList<>();
-        for (ExportedEdits.MadeCorrection made : edits.corrections()) {
+        for (ExportedEdits.MadeCorrection made : withoutDeletedNotes(edits.corrections())) {
             if (made.correction() instanceof Correction.Delete(long start, long end)
                     && statements.returnsRow("exported_period_used", shard, made.id(), day(start), day(end - 1))) {
                 skipped.add("The period from " + Instant.ofEpochMilli(start) + " to " + Instant.ofEpochMilli(end)
@@ -56,6 +59,23 @@ final class ImportedCorrections {
             }
         }
         return added;
+    }
+
+    /** The exports of older versions have the texts of deleted notes. */
+    private static List<ExportedEdits.MadeCorrection> withoutDeletedNotes(List<ExportedEdits.MadeCorrection> all) {
+        Set<NoteSubject> deleted = new HashSet<>();
+        List<ExportedEdits.MadeCorrection> kept = new ArrayList<>();
+        for (ExportedEdits.MadeCorrection made : all.reversed()) {
+            if (made.correction() instanceof Correction.SetNote(NoteSubject subject, String text)) {
+                if (text.isEmpty()) {
+                    deleted.add(subject);
+                } else if (deleted.contains(subject)) {
+                    continue;
+                }
+            }
+            kept.add(made);
+        }
+        return kept.reversed();
     }
 
     private static int day(long millis) {

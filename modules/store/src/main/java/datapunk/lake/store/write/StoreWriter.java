@@ -398,7 +398,7 @@ public final class StoreWriter implements AutoCloseable {
     public KindsGone removeKinds(RemoveKinds remove) throws SQLException {
         KindRemoval.Outcome outcome = writeConnections.transaction(c -> {
             Locks.deletion(c, remove.owner().shard());
-            return new KindRemoval(c, remove, hint).run();
+            return new KindRemoval(c, remove, hint).runAndLog();
         });
         Optional<Change> later = updateIndex(new UpdateIndex(remove.owner(), true));
         writeConnections.transaction(UnusedLocalities::delete);

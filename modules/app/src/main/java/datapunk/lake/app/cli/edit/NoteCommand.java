@@ -43,7 +43,7 @@ final class NoteCommand implements Runnable {
             description = "New text of the note. If omitted, the note is shown.")
     private @Nullable String text;
 
-    @Option(names = "--delete", description = "Delete the note.")
+    @Option(names = "--delete", description = "Delete the note, with all its earlier texts.")
     private boolean delete;
 
     private static final class Choice {
@@ -104,7 +104,16 @@ final class NoteCommand implements Runnable {
         JsonObject anchor = notes.isEmpty() ? subject.anchor() : notes.getLast();
         JsonObject correction = JsonObject.of("kind", "set-note", "text", newText);
         ANCHOR.stream().filter(anchor::containsKey).forEach(field -> correction.put(field, anchor.getValue(field)));
-        EditCommand.report(options, client.add(correction), newText.isBlank() ? "Note deleted." : "Note saved.");
+        String id = client.add(correction);
+        if (!newText.isBlank()) {
+            EditCommand.report(options, id, "Note saved.");
+            return;
+        }
+        options.terminal().say("Deleted this note, with all its earlier texts:");
+        EditText.notes(List.of(anchor)).forEach(options.terminal()::say);
+        if (options.json) {
+            System.out.println(JsonObject.of("id", id).encode());
+        }
     }
 
     private static Subject subject(EditClient client, Choice choice, Optional<LocalDate> date) {

@@ -1,6 +1,8 @@
 package datapunk.lake.app.cli.recovery;
 
+import datapunk.lake.app.cli.backup.DeletionChoice;
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
@@ -10,6 +12,7 @@ import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.key.RecoveryKey;
 import datapunk.lake.cluster.restore.ClusterRestorer;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.restore.ManagedRestorer;
 import datapunk.lake.recovery.restore.RecoverableRange;
@@ -21,6 +24,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -34,19 +39,22 @@ public final class PointInTime {
     private final LakeRestore lake;
     private final Terminal out;
     private final boolean json;
+    private final DeletionChoice deletions;
     private final Supplier<RecoveryKey> askKey;
 
     /**
-     * For the lake with this configuration.
+     * For the lake with these options.
      *
      * @param askKey called only if the data folder lacks the recovery key that the archive needs
      */
-    public PointInTime(LakeConfig config, LakeRestore lake, Terminal out, boolean json, Supplier<RecoveryKey> askKey) {
+    public PointInTime(
+            GlobalOptions options, LakeRestore lake, DeletionChoice deletions, Supplier<RecoveryKey> askKey) {
+        this.deletions = deletions;
         this.askKey = askKey;
-        this.config = config;
+        this.config = options.config();
         this.lake = lake;
-        this.out = out;
-        this.json = json;
+        this.out = options.terminal();
+        this.json = options.json;
     }
 
     /** Reads the value of {@code --to}. */
@@ -142,16 +150,15 @@ public final class PointInTime {
                         .lastCommit()
                         .map(last -> " The last commit is from " + RecoveryTarget.format(last, target.zone()) + ".")
                         .orElse(""));
+        var result = new JsonObject();
         if (dryRun) {
             out.say("This was a dry run. The lake is unchanged.");
         } else {
             sayAside(recovered.aside());
-            out.say("Records that you deleted and device keys that you revoked after that time are back. Delete and"
-                    + " revoke them again.");
+            deletions.sayOutcome(out, result);
             sayStart();
         }
-        print(new JsonObject()
-                .put("target", text(target.time()))
+        print(result.put("target", text(target.time()))
                 .put("lastCommit", text(recovered.lastCommit()))
                 .put("baseBackup", recovered.backup())
                 .put("points", recovered.points())
@@ -162,10 +169,17 @@ public final class PointInTime {
     /** Switches a cluster back to a database that was set aside. */
     public void switchBack(String name) throws IOException {
         Optional<String> aside = cluster().switchBack(name);
+        var database = Database.at(config.databaseUrl().orElseThrow());
+        try (Connection connection = database.openChecked()) {
+            lake.removals().applyToAside(connection);
+        } catch (SQLException e) {
+            throw database.explain(e);
+        }
         out.say("The lake is back in the state it had before the restore.");
         sayAside(aside);
+        JsonObject result = deletions.sayOutcome(out, new JsonObject());
         sayStart();
-        print(new JsonObject().put("aside", aside.orElse(null)));
+        print(result.put("aside", aside.orElse(null)));
     }
 
     /** Deletes a database that was set aside in a cluster. */

@@ -37,6 +37,9 @@ public final class RemovalApi {
     /** Deletes items, hidden or not, and keeps them out of later imports. */
     public static final Call<Delete, Outcome> DELETE = new Call<>("store.items.delete", DEADLINE);
 
+    /** Deletes exactly the items whose deletion a restore has left pending. */
+    public static final Call<Repeat, Done> REPEAT = new Call<>("store.items.repeat", DEADLINE);
+
     /** Shows hidden items again, and lets later imports add deleted ones. */
     public static final Call<Selection, Outcome> RESTORE = new Call<>("store.items.restore", DEADLINE);
 
@@ -63,6 +66,9 @@ public final class RemovalApi {
     /** Requests a deletion. A dry run has the same outcome, but changes nothing. */
     public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun, boolean attachments)
             implements BusMessage {}
+
+    /** Names entries of the removal log. */
+    public record Repeat(Owner owner, List<ItemId> entries) implements BusMessage {}
 
     /** Requests a page of the list. */
     public record ListRemoved(Owner owner, int offset, int limit) implements BusMessage {}

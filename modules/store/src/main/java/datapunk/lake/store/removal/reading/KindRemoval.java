@@ -50,6 +50,12 @@ public final class KindRemoval {
     /** What was removed. @param removed number of observations @param imports the imports that had them */
     public record Outcome(long removed, List<UUID> imports, Optional<Change> change) {}
 
+    /** Removes the kinds for a user, so that a restore removes them too. */
+    public Outcome runAndLog() throws SQLException {
+        statements.execute("kinds_log", shard, asked.id(), kinds);
+        return run();
+    }
+
     /** Removes the kinds. The caller keeps off commits and imports. */
     public Outcome run() throws SQLException {
         Array meant = statements.uuids(imports());

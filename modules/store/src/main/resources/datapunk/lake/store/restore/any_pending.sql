@@ -1,0 +1,1 @@
+select from removal_log where pending limit 1

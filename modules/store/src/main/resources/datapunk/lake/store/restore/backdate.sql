@@ -1,0 +1,1 @@
+update removal_log set at = 'epoch'

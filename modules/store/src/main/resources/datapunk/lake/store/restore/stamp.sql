@@ -1,0 +1,1 @@
+select count(*) || '/' || coalesce(sum(extract(epoch from at)), 0) from removal_log

@@ -1,0 +1,1 @@
+set local lake.fence = off
