@@ -133,7 +133,7 @@ export const leaveFolder = async (path: string): Promise<WatchedFolder[]> =>
 
 /** Removes a kind of data from one import, or from all. `imports`: those that had it. */
 export const removeKind = async (name: string, id?: ImportId, attachments = false): Promise<Schemas['KindsRemoved']> =>
-  (await (await send((id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`) + (attachments ? '?attachments=true' : ''), { method: 'DELETE' })).json()) as Schemas['KindsRemoved']
+  (await (await send((id === undefined ? `/api/kinds/${name}` : `/api/imports/${id}/kinds/${name}`) + `?attachments=${attachments}`, { method: 'DELETE' })).json()) as Schemas['KindsRemoved']
 /** Lets an import rest, also after a restart of the lake. */
 export const pauseImport = (id: ImportId) => postJson(`/api/imports/${id}/pause`, {})
 export const resumeImport = (id: ImportId) => postJson(`/api/imports/${id}/resume`, {})

@@ -9,8 +9,9 @@ export type SelectionFile = Schemas['ItemFile']
 export type SelectionAction = NonNullable<Selection['action']>
 export interface DeletionChoices {
   originals: OriginalsPolicy
-  attachments: boolean
 }
+/** What the user has added to a selection in its preview. */
+export type PreviewTicks = Required<Pick<SelectionRequest, 'partial' | 'shared' | 'mentions' | 'firstName' | 'aliases'>>
 
 const PATH = '/api/selections'
 

@@ -36,8 +36,8 @@ export interface Row {
   records?: number
   /** Whether it has none of the words, but a similar meaning. */
   isGuess?: boolean
-  /** Whether only its meaning or its picture matches. */
-  isByMeaning?: boolean
+  /** Whether it lacks a word of the search, or only its meaning or its picture matches. */
+  isInexact?: boolean
   /** The items that selecting it takes. Places, trips and notes of the timeline are none. */
   itemIds?: string[] | undefined
 }
@@ -133,7 +133,7 @@ export function rowOf(hit: Hit, life: Life | null | undefined): Row {
     detail: [hit.cancelled && w.people.cancelled, hit.payment && describeAmount(hit.payment), hit.order && describeOrder(hit.order), person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     ...findDocument(hit),
     isGuess: hit.match === 'meaning',
-    isByMeaning: hit.match === 'meaning',
+    isInexact: hit.match === 'meaning' || !!hit.partial,
     itemIds: hit.source === 'lake' ? undefined : [hit.id],
     reason: reason === undefined ? undefined : unmarked(reason),
     snippet: nearFirstSpan({ text: isDerivedPlace && !hit.highlights.length ? withTownNames(hit.snippet) : hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),

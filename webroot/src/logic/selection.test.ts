@@ -5,13 +5,13 @@ import { isTicked, toSelectionRequest } from './selection'
 const row = (key: string, more: Partial<Row> = {}): Row => ({ key, kind: 'message', title: { text: key, spans: [] }, detail: '', to: undefined, itemIds: [key], ...more })
 const invoice = row('invoice', { itemIds: ['invoice', 'its copy'] })
 const letter = row('letter')
-const similar = row('similar', { isByMeaning: true })
+const similar = row('similar', { isInexact: true })
 const town = row('town', { itemIds: undefined })
 const shown = [invoice, letter, similar, town]
 const search = { q: 'hotel', zone: 'UTC', parse: true, kind: '', sort: 'newest' } as const
 const toggle = (...rows: Row[]) => new Map(rows.map((one) => [one.key, one]))
 
-test('selecting all ticks neither a match by meaning nor a derived row', () => {
+test('selecting all ticks neither an inexact match nor a derived row', () => {
   expect(shown.filter((one) => isTicked(one, { isAll: true, toggled: toggle() }))).toEqual([invoice, letter])
 })
 

@@ -10,8 +10,8 @@ export interface Ticks {
   toggled: ReadonlyMap<string, Row>
 }
 
-/** Selecting all never ticks a match by meaning. */
-export const isTicked = (row: Row, { isAll, toggled }: Ticks): boolean => !!row.itemIds && (isAll && !row.isByMeaning) !== toggled.has(row.key)
+/** Selecting all ticks only the results that have every word. */
+export const isTicked = (row: Row, { isAll, toggled }: Ticks): boolean => !!row.itemIds && (isAll && !row.isInexact) !== toggled.has(row.key)
 
 /** The request for the ticked rows. With all results, it adds the search, and the rows that are shown without a tick. */
 export function toSelectionRequest(ticks: Ticks, shown: Row[], search: SearchRequest): SelectionRequest {
@@ -20,6 +20,6 @@ export function toSelectionRequest(ticks: Ticks, shown: Row[], search: SearchReq
   if (!ticks.isAll) return { ids }
   const { q, zone, parse, mode, kind, person, place, from, to, like } = search
   const given = Object.entries({ q, zone, parse, mode, kind, person, place, from, to, like }).filter(([, value]) => value !== undefined && value !== '')
-  const except = rows.filter((row) => !row.isByMeaning && !isTicked(row, ticks)).flatMap((row) => row.itemIds ?? [])
+  const except = rows.filter((row) => !row.isInexact && !isTicked(row, ticks)).flatMap((row) => row.itemIds ?? [])
   return { search: Object.fromEntries(given), ids, except }
 }

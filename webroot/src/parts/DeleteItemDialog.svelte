@@ -2,7 +2,8 @@
   import { losesData } from '../api/deletions'
   import { errorText } from '../api/http'
   import { deleteItems, type Outcome } from '../api/items'
-  import { bytes, fileName } from '../words/format'
+  import { kindTitle } from '../logic/search-rows'
+  import { bytes, count, fileName } from '../words/format'
   import { changeItems } from '../state/removal'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
@@ -36,6 +37,7 @@
   const single = $derived(isConversation ? w.items.conversation : isContact ? w.items.contact : w.items)
   const files = $derived(preview?.outcome.files ?? [])
   const attached = $derived(preview?.outcome.attachments ?? { deleted: 0, kept: 0, shared: 0 })
+  const along = $derived(Object.entries(preview?.outcome.along ?? {}).map(([kind, items]) => `${kindTitle(kind)} (${count(items)})`).join(', '))
   const choice = $derived([drops, attachments].join())
   const request = (dryRun: boolean) => deleteItems(ids, drops ? 'drop' : 'auto', attachments, dryRun)
 
@@ -68,6 +70,7 @@
     {#if contents}<p><b>{contents}</b></p>{/if}
     {#if preview}<p>{isSeveral ? texts.effect : single.effect}</p>{/if}
     {#if onselectall}<p><button class="link" onclick={selectAll} data-testid="select-instead">{w.selection.instead}</button></p>{/if}
+    {#if along}<p data-testid="deleted-along">{w.items.along(along)}</p>{/if}
     {#if attached.deleted + attached.kept}
       <label><input type="checkbox" bind:checked={attachments} disabled={busy} data-testid="with-attachments" />{w.items.attachments(attached.deleted + attached.kept)}</label>
     {/if}

@@ -18,7 +18,6 @@
   let found = $state.raw<SelectionFile[] | undefined>()
   let error = $state('')
   let drops = $state(false)
-  let attachments = $state(true)
   const files = $derived(remaining ?? found)
   const hasUploads = $derived(files?.some(({ action }) => action === 'keep'))
 
@@ -29,9 +28,6 @@
 
 {#if !remaining}
   <p>{w.items.several.effect} {selection.includes.links ? s.links : ''}</p>
-  {#if selection.includes.attachments}
-    <label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.attachments(selection.includes.attachments)}</label>
-  {/if}
 {/if}
 <div class="files" aria-live="polite" data-testid="selection-files">
   {#if error}<p class="wrong">{error}</p>{:else if !files}<p class="dim">{w.items.several.checking}</p>{/if}
@@ -46,7 +42,7 @@
 <div class="actions">
   <button class="button" onclick={onback}>{remaining ? w.close : s.back}</button>
   {#if !remaining || hasUploads}
-    <button class="button danger" disabled={!files || (remaining && !drops)} onclick={() => onconfirm({ originals: drops ? 'drop' : 'auto', attachments: attachments && !remaining })} data-testid="confirm">{w.items.confirm}</button>
+    <button class="button danger" disabled={!files || (remaining && !drops)} onclick={() => onconfirm({ originals: drops ? 'drop' : 'auto' })} data-testid="confirm">{w.items.confirm}</button>
   {/if}
 </div>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
   import { errorText } from '../api/http'
-  import { createSelection, type DeletionChoices, listSelectionFiles, type Selection, type SelectionAction, type SelectionFile, type SelectionRequest, stopAction } from '../api/selections'
+  import { createSelection, type DeletionChoices, listSelectionFiles, type PreviewTicks, type Selection, type SelectionAction, type SelectionFile, type SelectionRequest, stopAction } from '../api/selections'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
@@ -30,8 +30,7 @@
   let step = $state<'preview' | 'export' | 'delete' | 'running' | 'deleted'>(existing ? 'delete' : 'preview')
   let selection = $state.raw(existing)
   let exceptKinds = $state.raw<Record<string, number>>({})
-  let partial = $state(false)
-  let shared = $state(true)
+  let ticks = $state<PreviewTicks>({ partial: false, shared: true, mentions: false, firstName: false, aliases: [] })
   let isCurrent = $state(!!existing)
   let remaining = $state.raw<SelectionFile[]>()
   let error = $state('')
@@ -53,7 +52,7 @@
     let isLatest = true
     isCurrent = false
     error = ''
-    createSelection({ ...source.request, exceptKinds: Object.keys(exceptKinds), partial, shared }).then(
+    createSelection({ ...source.request, exceptKinds: Object.keys(exceptKinds), ...$state.snapshot(ticks) }).then(
       (created) => isLatest && ([selection, isCurrent] = [created, true]),
       (e: unknown) => isLatest && (error = errorText(e)),
     )
@@ -91,7 +90,7 @@
   <div class="body" aria-busy={!isCurrent && !error}>
     {#if step === 'preview' || !selection}
       {const id = $derived(isCurrent && selection?.total && !selection.indexing ? selection.id : '')}
-      {#if selection}<SelectionPreview {selection} bind:exceptKinds bind:partial bind:shared />{/if}
+      {#if selection}<SelectionPreview {selection} bind:exceptKinds bind:ticks />{/if}
       {#if error || (isCurrent && selection?.indexing)}
         <p class="wrong" role="alert">{error || s.indexing} <button class="link" onclick={() => retries++}>{w.tryAgain}</button></p>
       {/if}

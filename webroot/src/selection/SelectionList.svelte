@@ -27,7 +27,7 @@
 {#if items.length}
   <Section title={w.selection.listTitle} {items}>
     {#snippet row(selection)}
-      {const text = $derived(describeProgress(selection))}
+      {const text = $derived([selection.name, describeProgress(selection)].filter(Boolean).join(' · '))}
       <span data-testid="used-selection">{text} <span class="dim">{Object.keys(selection.kinds).map(kindTitle).join(', ')} · {dateTime(selection.updated)}</span></span>
       <span class="links">
         {#if selection.status === 'running'}

@@ -5,7 +5,7 @@ import { lake } from './lake.svelte'
 import { toasts } from './toasts.svelte'
 
 /** Runs a change of items, calls `ondone`, and reloads what the page shows. Resolves to whether it succeeded. */
-export async function changeItems(change: Promise<api.Outcome>, ondone?: () => void): Promise<boolean> {
+export async function changeItems(change: Promise<unknown>, ondone?: () => void): Promise<boolean> {
   try {
     await lake.holdReloads(change)
   } catch (e) {

@@ -1,5 +1,10 @@
 /** The purposes of the indexes, by name. The English ones come from the server. */
 export const purposes = {
+  hidden_item_file_name: 'Findet Begleitdatei und Kopien eines ausgeblendeten Fotos nach Namen.',
+  item_trash: 'Findet die Einträge, die ihre Quelle im Papierkorb hat.',
+  removal_hold_entry: 'Findet, warum ein Eintrag ausgeblendet ist.',
+  removal_hold_pkey: 'Findet, was eine Auswahl oder der Papierkorb ausblendet.',
+  untrashed_item_pkey: 'Findet, ob du einen Eintrag aus dem Papierkorb geholt hast.',
   hidden_item_id: 'Findet ein ausgeblendetes Foto, dessen Zeit korrigiert wurde.',
   hidden_item_parent: 'Findet die Nachrichten einer ausgeblendeten Unterhaltung.',
   hidden_item_time: 'Findet die ausgeblendeten Datensätze eines Tages.',

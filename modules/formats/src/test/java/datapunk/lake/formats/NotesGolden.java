@@ -27,7 +27,9 @@ final class NotesGolden {
 
     private static void check(FormatFixtures.Fixture fixture) {
         CollectingSink sink = RecordingVisitor.of(fixture.file()).all();
-        List<ItemRecord> notes = sink.items(ObservationKind.NOTE);
+        List<ItemRecord> notes = sink.items(ObservationKind.NOTE).stream()
+                .filter(note -> !note.attributes().contains("\"trashed\":true"))
+                .toList();
         Map<String, Object> expected = fixture.expected();
 
         assertEquals(expected.get("records"), (long) notes.size());
@@ -41,7 +43,10 @@ final class NotesGolden {
                 .min()
                 .orElseThrow();
         assertEquals(expected.get("first"), Instant.ofEpochSecond(first / 1000).toString());
-        String all = sink.records.toString();
+        String all = sink.records.stream()
+                .filter(record -> !record.toString().contains("\"trashed\":true"))
+                .toList()
+                .toString();
         assertTrue(all.contains(String.valueOf(expected.get("text"))));
         for (Object absent : (List<?>) Objects.requireNonNull(expected.get("absent"))) {
             assertFalse(all.contains(absent.toString()), absent::toString);

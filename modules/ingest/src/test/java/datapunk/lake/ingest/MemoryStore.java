@@ -76,6 +76,7 @@ final class MemoryStore {
                 _ -> Future.failedFuture(Fault.user("import-not-running", "That import is not running.")
                         .exception()));
         bus.answer(StoreWriteApi.OPEN_FILE, this::open);
+        bus.answer(MarkApi.FINISH, _ -> Future.succeededFuture(Done.DONE));
         bus.answer(MarkApi.SUMMARY, _ -> Future.succeededFuture(new MarkApi.Summary(false, false, Set.of())));
         bus.answer(StoreWriteApi.APPEND, a -> gate.get().compose(_ -> append(a)));
         bus.answer(StoreWriteApi.REST, _ -> Future.succeededFuture(new StoreWriteApi.Rested(false)));

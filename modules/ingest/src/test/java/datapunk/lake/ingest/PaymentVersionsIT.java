@@ -195,5 +195,10 @@ class PaymentVersionsIT {
 
         load(REVOLUT + "CARD_PAYMENT,Current,2024-04-13 08:00:00,2024-04-13 09:00:00,Bakery,-3.00,0,EUR,COMPLETED,\n");
         assertEquals(List.of("Bakery -3.00 booked", "Trattoria -44.00 booked"), listShown(shown));
+
+        load(REVOLUT
+                + "CARD_PAYMENT,Current,2024-04-04 09:00:00,2024-04-04 09:00:00,Hotel Ulm,-200.00,0,EUR,COMPLETED,\n");
+        lake.ask(RemovalApi.DELETE, new RemovalApi.Delete(select("Hotel"), OriginalsPolicy.KEEP, false, false));
+        assertEquals("0", database.queryText("select count(*) from stored_item where title like 'Hotel%'"));
     }
 }

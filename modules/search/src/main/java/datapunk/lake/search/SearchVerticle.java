@@ -167,7 +167,7 @@ final class SearchVerticle extends VerticleBase {
                                     (vectors, embedder) -> search.listMatches(vectors, embedder, account.photos())));
                 }
                 if (request.person().isPresent()) {
-                    selector.addPerson(account.rosters(), request.person().get());
+                    selector.addPerson(account.rosters());
                 }
                 return selector.finish();
             }

@@ -195,7 +195,7 @@ class IncompleteResultsIT {
         UUID id = lake.ask(
                         SelectionApi.CREATE,
                         new SelectionApi.Create(
-                                owner, ZoneOffset.UTC, found.items(), found.preview(), false, List.of()))
+                                owner, ZoneOffset.UTC, found.items(), found.preview(), found.spared(), found.person()))
                 .id();
         var target = new SelectionApi.Target(owner, id);
         List<Executable> uses = List.of(

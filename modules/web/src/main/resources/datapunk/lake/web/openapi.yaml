@@ -3721,6 +3721,33 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ImmichStatus'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/items/trash/restore:
+    post:
+      tags: [lake]
+      operationId: restoreTrash
+      x-access: member
+      summary: Show all items of a kind that their sources have in the trash.
+      description: Later imports leave them shown.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [kind]
+              properties:
+                kind: {type: string, description: A key of `trash` in `/api/items/removed`.}
+      responses:
+        '200':
+          description: The change is committed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [restored]
+                properties:
+                  restored: {type: integer}
+        default: {$ref: '#/components/responses/Problem'}
   /api/selections:
     post:
       tags: [lake]
@@ -3844,7 +3871,7 @@ paths:
               type: object
               properties:
                 originals: {type: string, enum: [auto, keep, drop], default: auto, description: As for `/api/items/delete`.}
-                attachments: {type: boolean, default: false, description: Also deletes the pictures and files of chat messages.}
+                attachments: {type: boolean, default: true, description: Whether the pictures and files of messages and notes go too.}
       responses:
         '202':
           description: The action is committed. It runs in the background, also after a restart.
@@ -3946,9 +3973,10 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [items, total]
+                required: [items, total, trash]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
+                  trash: {type: object, additionalProperties: {type: integer}, description: How many of each kind their sources have in the trash. They are listed last.}
                   total: {type: integer}
         default: {$ref: '#/components/responses/Problem'}
   /api/documents:
@@ -4816,7 +4844,7 @@ paths:
       operationId: removeKindOfImport
       x-access: member
       parameters:
-        - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
+        - {name: attachments, in: query, description: Whether the pictures and files of `chats` go too., schema: {type: boolean, default: true}}
       summary: Remove one kind of data from an import.
       description: |
         Records that other imports also contain are kept. `POST /api/imports/{id}/reread?with=…` restores the data as
@@ -5963,7 +5991,7 @@ paths:
       operationId: removeKind
       x-access: member
       parameters:
-        - {name: attachments, in: query, description: Also removes the pictures and files of `chats`., schema: {type: boolean, default: false}}
+        - {name: attachments, in: query, description: Whether the pictures and files of `chats` go too., schema: {type: boolean, default: true}}
       summary: Remove one kind of data from all imports.
       responses:
         '200':
@@ -9395,19 +9423,19 @@ components:
           enum: [auto, keep, drop]
           default: auto
         dryRun: {type: boolean, default: false, description: 'Gives the same reply, but changes nothing.'}
-        attachments: {type: boolean, default: false, description: Also deletes the pictures and files of chat messages.}
+        attachments: {type: boolean, default: true, description: Whether the pictures and files of messages and notes go too.}
     AttachmentOutcome:
       type: object
-      description: What became of the pictures and files of chat messages.
+      description: What became of the pictures and files of messages and notes.
       required: [deleted, kept, shared, keptIds]
       properties:
         deleted: {type: integer}
-        kept: {type: integer, description: How many stay because `attachments` was not set.}
-        shared: {type: integer, description: How many stay because another message uses them or they may come from elsewhere.}
+        kept: {type: integer, description: How many stay because `attachments` was false.}
+        shared: {type: integer, description: How many stay because another item uses them or they may come from elsewhere.}
         keptIds: {type: array, items: {type: string}, description: The first 100 of the kept ones.}
     RemovedItem:
       type: object
-      required: [id, kind, title, time, deleted, removed, conversation]
+      required: [id, kind, title, time, deleted, removed, conversation, trashed]
       properties:
         id: {type: string}
         kind: {type: string}
@@ -9415,11 +9443,13 @@ components:
         time: {type: [string, 'null'], format: date-time}
         deleted: {type: boolean}
         conversation: {type: boolean, description: Whether it is a whole conversation.}
+        trashed: {type: boolean, description: Whether its source has it in the trash.}
         removed: {type: string, format: date-time, description: When it was hidden or deleted.}
     ItemOutcome:
       type: object
-      required: [items, files, attachments, copies]
+      required: [items, along, files, attachments, copies]
       properties:
+        along: {type: object, additionalProperties: {type: integer}, description: 'How many other items of each kind go too, such as attachments and bookings.'}
         copies:
           type: array
           description: At most 100 other documents and attachments with the same bytes as a hidden or deleted one.
@@ -9458,10 +9488,13 @@ components:
             The parameters `q`, `mode`, `parse`, `from`, `to`, `kind`, `person`, `place`, `like` and `zone` of
             `/api/search`. It selects the results that have all words, and never those that match only by meaning.
           additionalProperties: true
-        person: {type: string, description: 'An ID or a unique name. It selects the records of the person, and their cards.'}
+        person: {type: string, description: 'An ID or a unique name. It selects the records of the person, hidden ones too, and their cards.'}
+        aliases: {type: array, items: {type: string}, description: IDs from `offers.aliases` to select with `person`.}
+        mentions: {type: boolean, default: false, description: Adds the other records that have the name of `person`.}
+        firstName: {type: boolean, default: false, description: Adds those that have only the first name.}
         ids: {type: array, maxItems: 10000, items: {type: string}, description: Search results to add.}
         except: {type: array, maxItems: 10000, items: {type: string}, description: Search results to leave out.}
-        exceptKinds: {type: array, items: {type: string}, description: 'Kinds to leave out, as in `kinds`.'}
+        exceptKinds: {type: array, items: {type: string}, description: 'Kinds to leave out, as in `kinds`. Like `except`, they also stay if they belong to a selected item.'}
         partial: {type: boolean, default: false, description: 'Adds the results with only some of the words, or a similar spelling.'}
         shared: {type: boolean, default: true, description: 'Whether the emails, appointments and photos of `person` count if they also have other people.'}
         zone: {type: string, default: UTC}
@@ -9471,7 +9504,25 @@ components:
       properties:
         id: {type: string, format: uuid}
         updated: {type: string, format: date-time}
-        total: {type: integer, description: The number of selected items.}
+        name: {type: string, description: 'That of the person, until something is deleted while the selection hides nothing.'}
+        offers:
+          type: object
+          description: What else may be the person's. Only the reply that creates the selection has it.
+          required: [firstName, aliases]
+          properties:
+            firstName: {type: string, description: Empty if the name has no first name.}
+            aliases:
+              type: array
+              items:
+                type: object
+                required: [id, name, sources, items, included]
+                properties:
+                  id: {type: string}
+                  name: {type: string}
+                  sources: {type: array, items: {type: string}}
+                  items: {type: integer, description: How many items it adds.}
+                  included: {type: boolean}
+        total: {type: integer, description: 'The number of items that go, with what the selected ones take along.'}
         kinds: {type: object, additionalProperties: {type: integer}, description: The number of each kind.}
         includes:
           type: object
@@ -9482,7 +9533,12 @@ components:
             shared: {type: integer, description: Records that also have other people.}
             notices: {type: integer, description: Notices of chats that would have nothing else left.}
             links: {type: integer, description: Edits that link the names and addresses of the person. A deletion removes them.}
-            attachments: {type: integer, description: Files of the selected chat messages. They are not part of `total`.}
+            attachments: {type: integer, description: Files that go with their messages and notes.}
+            bookings: {type: integer, description: Bookings and orders that go with their emails.}
+            copies: {type: integer, description: 'Identical documents, and what other sources say about the same event.'}
+            hidden: {type: integer, description: Items that are already hidden.}
+            mentions: {type: integer}
+            firstName: {type: integer}
         stays:
           type: object
           description: Related records that are not selected. A zero is left out.
@@ -9493,8 +9549,9 @@ components:
             derived: {type: integer, description: 'Places, trips and notes of the timeline.'}
             messages: {type: integer, description: The other messages and calls in the conversations of the selected ones.}
             conversations: {type: integer, description: The conversations that have these.}
-            hidden: {type: integer, description: 'For a person: all hidden entries of the account, which are not searched.'}
+            attachments: {type: integer, description: Files that other items use or that may come from elsewhere.}
             mentions: {type: integer, description: Other records that have the name of the person.}
+            firstName: {type: integer, description: Those that have only the first name.}
         indexing: {type: boolean, description: 'Whether items may be missing, because the search index or some texts were behind. Hiding, deleting and exporting then fail with `selection-incomplete`.'}
         action: {type: [string, 'null'], enum: [hide, delete, restore, null], description: The latest action.}
         status: {type: string, enum: [ready, running, done, stopped, failed]}
@@ -10551,6 +10608,7 @@ components:
         highlights: {$ref: '#/components/schemas/Highlights'}
         cancelled: {type: boolean, description: Present if an appointment or task was cancelled.}
         match: {type: string, enum: [words, meaning, both, filter]}
+        partial: {type: boolean, description: 'Present if it lacks a word, or has only a longer word or a similar spelling.'}
         person: {type: string, description: 'The first person, such as the sender.'}
         town: {type: string, description: 'Where you were at the time, or where the place is.'}
         country: {type: string, description: ISO 3166-1 alpha-2.}

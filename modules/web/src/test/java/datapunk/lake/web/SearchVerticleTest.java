@@ -58,6 +58,7 @@ class SearchVerticleTest {
                     Optional.empty(),
                     Optional.empty(),
                     SearchHit.Match.BOTH,
+                    false,
                     false)),
             Optional.empty(),
             new SearchResults.Counts(

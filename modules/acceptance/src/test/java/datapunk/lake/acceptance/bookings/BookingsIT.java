@@ -19,6 +19,7 @@ import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -231,6 +232,33 @@ class BookingsIT {
                 user.get("/api/summary").getJsonObject("features"));
         load(CONFIRMATION);
         assertEquals(CONFIRMED, describe(user));
+        change("delete", computeId(listRecords(user, "booking").getFirst()));
+        assertEquals(CONFIRMED.replace(OUT + "confirmed; ", ""), describe(user));
+    }
+
+    @Test
+    void aSelectionTakesTheNewestVersionAndLeavesWhatWasUnticked() throws IOException {
+        lake.load(writeMailbox(folder, CONFIRMATION));
+        String flight = select("{'search':{'q':'413','kind':'booking'}}");
+        String emails = select("{'search':{'kind':'message'},'exceptKinds':['booking']}");
+        load(CHANGE);
+        delete(flight);
+        assertEquals(OUT + "confirmed; Extra bag confirmed", describe(user));
+        delete(emails);
+        load(CONFIRMATION, CANCELLATION);
+        assertEquals(OUT + "cancelled; Nordair cancelled", describe(user));
+    }
+
+    private String select(String request) {
+        return "/api/selections/"
+                + json(201, user.send("POST", "/api/selections", request)).getString("id");
+    }
+
+    private void delete(String selection) {
+        json(202, user.send("POST", selection + "/delete", ""));
+        Await.until(
+                "the deletion has ended",
+                () -> user.get(selection).getString("status").equals("done"));
     }
 
     /** The rides are spread over all times of day, because the query cuts time into slots. */

@@ -76,22 +76,31 @@ final class NotesIT {
     }
 
     @Test
-    void theLatestEditWinsAndADeletedNoteStaysDeleted() throws Exception {
+    void theLatestEditWinsAndWhatWasDeletedStaysDeleted() throws Exception {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
             var http = new LakeHttp(lake);
             upload(lake, "new.enex", Notebooks.write("Bicycle", 9));
             upload(lake, "old.enex", Notebooks.write("Ferry", 2));
             assertEquals(List.of(), find(lake, "ferry"));
-            String id = http.json(SEARCH + "bicycle")
-                    .getJsonArray("results")
-                    .getJsonObject(0)
-                    .getString("id");
 
-            MemberLake.json(200, http.post("/api/items/delete", JsonObject.of("ids", List.of(id))));
+            delete(http, "catamaran");
+            assertFalse(http.text("/api/export?format=ndjson&kind=items").contains("ticket.pdf"));
+            upload(lake, "newer.enex", Notebooks.write("Bicycle and map", 12));
+            assertEquals(List.of(), find(lake, "ticket"));
+
+            assertEquals(JsonObject.of("media", 1), delete(http, "bicycle").getJsonObject("along"));
             upload(lake, "newest.enex", Notebooks.write("Bicycle and tent", 20));
 
-            assertEquals(List.of(), find(lake, "lighthouse"));
+            assertEquals(0, http.json("/api/shapes").getJsonArray("features").size());
         }
+    }
+
+    private static JsonObject delete(LakeHttp http, String word) {
+        String id = http.json(SEARCH + word)
+                .getJsonArray("results")
+                .getJsonObject(0)
+                .getString("id");
+        return MemberLake.json(200, http.post("/api/items/delete", JsonObject.of("ids", List.of(id))));
     }
 
     @Test

@@ -3,6 +3,8 @@ package datapunk.lake.acceptance.editing;
 import static datapunk.lake.acceptance.support.MemberLake.json;
 import static datapunk.lake.acceptance.support.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.ApiAccount;
@@ -80,7 +82,11 @@ class SelectionIT {
     void aSearchSelectsOnlyWhatHasEveryWordUnlessMoreIsAskedFor() throws IOException {
         Acquaintances.upload(lake, folder);
         String search = "'search':{'q':'invoice hotel'}";
-        assertEquals(4, search("q=invoice+hotel").getInteger("total"));
+        assertEquals(
+                List.of(false, false, true, true),
+                search("q=invoice+hotel").getJsonArray("results").stream()
+                        .map(result -> ((JsonObject) result).containsKey("partial"))
+                        .toList());
         assertCounts("{'kinds':{'message':2},'includes':{},'stays':{'partial':2}}", select("{" + search + "}"));
         assertCounts(
                 "{'kinds':{'message':4},'includes':{'partial':2},'stays':{}}",
@@ -100,8 +106,6 @@ class SelectionIT {
         String hiddenBefore = findId("vexlake");
         String deletedSince = findId("vexroom");
         json(200, api.send("POST", "/api/items/hide", "{'ids':['" + hiddenBefore + "']}"));
-        assertEquals(
-                1, select("{'person':'Maja Vexholm'}").getJsonObject("stays").getInteger("hidden"));
 
         assertEquals(13, act(selection, "hide", "").getInteger("hidden"));
         assertEquals(0, search("kind=message,chat").getInteger("total"));
@@ -112,6 +116,45 @@ class SelectionIT {
         assertEquals(List.of("Your hotel invoice", "Invoice for a stove", "Hotelier"), listSubjects());
         assertEquals(messages, listMessages());
         assertEquals(2, api.get("/api/items/removed").getInteger("total"));
+    }
+
+    @Test
+    void anItemOfTwoSelectionsStaysHiddenUntilBothAreUndone() throws IOException {
+        Acquaintances.upload(lake, folder);
+        JsonObject hotels = select("{'search':{'q':'hotel'}}");
+        JsonObject invoices = select("{'search':{'q':'invoice'}}");
+        act(hotels, "hide", "");
+        assertEquals(3, act(invoices, "hide", "").getInteger("hidden"));
+        act(hotels, "restore", "");
+        assertEquals(List.of("Camping", "Hotelier"), listSubjects());
+        act(invoices, "restore", "");
+        assertEquals(5, listSubjects().size());
+    }
+
+    @Test
+    void aPersonHasHiddenRecordsAndPicturesAndIsOfferedAliasesAndMentions() throws IOException {
+        Acquaintances.upload(lake, folder);
+        http.upload(new LakeHttp.Upload(new ChatArchives(folder).writeAndroid("Maja")));
+        upload("a.txt", "Ask Maja Vexholm about the key.");
+        upload("b.txt", "Maja has the key.");
+        json(200, api.send("POST", "/api/items/hide", "{'ids':['" + findId("vexroom") + "']}"));
+        JsonObject offered = select("{'person':'Maja Vexholm','exceptKinds':['contact']}");
+        assertCounts(
+                "{'kinds':{'chat':6,'message':2},'includes':{'hidden':1,'notices':1,'shared':1},"
+                        + "'stays':{'conversations':1,'messages':3,'mentions':1,'firstName':2}}",
+                offered);
+        assertEquals(new JsonObject("""
+                        {"firstName":"Maja","aliases":[
+                          {"id":"whatsapp:Maja","name":"Maja","sources":["whatsapp"],"items":1,"included":false}]}"""), offered.getJsonObject("offers"));
+
+        JsonObject all =
+                select("{'person':'Maja Vexholm','aliases':['whatsapp:Maja'],'mentions':true,'firstName':true}");
+        assertEquals(JsonObject.of("chat", 7, "contact", 1, "document", 3, "message", 2), all.getJsonObject("kinds"));
+        assertEquals("Maja Vexholm", act(all, "hide", "").getString("name"));
+        assertEquals(
+                0, search("q=maja").getInteger("total") + search("q=quince").getInteger("total"));
+        assertNull(act(all, "delete", "").getString("name"));
+        assertFalse(http.text("/api/items/removed").contains("\"deleted\":false"));
     }
 
     @Test
@@ -159,7 +202,7 @@ class SelectionIT {
                                      {"title": "Weather", "url": "https://example.org/sky", "time_usec": 1709287260000000}]}
                 """);
         JsonObject selection = select("{'search':{'q':'quince'}}");
-        assertEquals(1, selection.getInteger("total"));
+        assertCounts("{'kinds':{'web_visit':2},'includes':{'copies':1},'stays':{}}", selection);
         String exported = http.text("/api/export?format=csv&selection=" + selection.getString("id"));
         assertEquals(3, exported.lines().count(), exported);
         act(selection, "delete", "");
@@ -185,7 +228,7 @@ class SelectionIT {
         assertTrue(zip.find("Quince for Cleo").stream().anyMatch(name -> name.endsWith("list.txt")));
         assertEquals(List.of(), zip.find("vexlake"));
 
-        act(selection, "delete", "{'attachments':true}");
+        act(selection, "delete", "");
         assertEquals(0, search("q=quince").getInteger("total"));
         lake.switchToNewAccount();
         http.upload(new LakeHttp.Upload(zip.file()));
@@ -204,6 +247,7 @@ class SelectionIT {
                         "{'search':{'q':'tent'},'exceptKinds':['mail']}", "body-malformed",
                         "{'search':{'q':'tent','knd':'chat'}}", "parameter-malformed",
                         "{'search':{}}", "search-invalid",
+                        "{'person':'Maja Vexholm','aliases':['tom@example.org']}", "alias-unknown",
                         "{'person':'me'}", "person-is-you")
                 .forEach((body, code) ->
                         assertEquals(code, problem(400, api.send("POST", "/api/selections", body)), body));

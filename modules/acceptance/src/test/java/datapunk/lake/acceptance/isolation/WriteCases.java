@@ -210,6 +210,7 @@ final class WriteCases {
         add(BY_ID, "POST /api/selections/{emptySelection}/hide", "", "selection");
         add(BY_ID, "POST /api/selections/{otherSelection}/delete", "", "selection");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
+        add(OWN, "POST /api/items/trash/restore", "{'kind':'message'}", "");
         add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
         add(BY_ID, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");
         add(OWN, "POST /api/media/copy", "", "");

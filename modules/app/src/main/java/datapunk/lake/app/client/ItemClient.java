@@ -27,6 +27,11 @@ public record ItemClient(LakeClient lake) {
         return lake.send("POST", "/api/items/restore", selection(ids));
     }
 
+    /** Shows all entries of a kind that their sources have in the trash. */
+    public JsonObject restoreTrash(String kind) {
+        return lake.send("POST", "/api/items/trash/restore", JsonObject.of("kind", kind));
+    }
+
     /** A page of the hidden and deleted entries. */
     public JsonObject removed(int offset) {
         return lake.send("GET", "/api/items/removed?offset=" + offset, null);

@@ -171,12 +171,12 @@ public final class LakeClient implements AutoCloseable {
         return remove(kind, id, false);
     }
 
-    /** The same, optionally with the attachments of chats. */
+    /** The same, with or without the attachments of chats. */
     public JsonObject remove(String kind, Optional<String> id, boolean attachments) {
         return send(
                 "DELETE",
-                id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind)
-                        + (attachments ? "?attachments=true" : ""),
+                id.map(one -> "/api/imports/" + one).orElse("/api") + "/kinds/" + encoded(kind) + "?attachments="
+                        + attachments,
                 null);
     }
 

@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What became of the attachments of chat messages, as lines of text. */
+/** What became of the attachments of messages and notes, as lines of text. */
 public final class AttachmentsText {
     private AttachmentsText() {}
 
-    /**
-     * The lines for the reply to a deletion or removal.
-     *
-     * @param gone precedes the number of those that went along
-     * @param advice follows the number of those that were kept
-     */
-    public static List<String> describe(JsonObject reply, String gone, String advice) {
+    /** The line about those that went along, if any did. */
+    public static Optional<String> describeRemoved(JsonObject reply) {
+        return count(reply.getJsonObject("attachments", JsonObject.of()), "deleted")
+                .map(n -> "Also removed: " + n + ".");
+    }
+
+    /** The lines about those that stay. {@code advice} follows the number of those that were not asked for. */
+    public static List<String> describeKept(JsonObject reply, String advice) {
         JsonObject counts = reply.getJsonObject("attachments", JsonObject.of());
         return Stream.of(
-                        count(counts, "deleted").map(n -> gone + ": " + n + "."),
                         count(counts, "kept").map(n -> "Kept: " + n + ". " + advice),
                         count(counts, "shared")
-                                .map(n -> "Kept: " + n + " that other messages use or that may come from elsewhere."))
+                                .map(n -> "Kept: " + n + " that other items use or that may come from elsewhere."))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param source the feed, or {@code lake} for a derived place or trip and for the user's own note
  * @param date the local day to open; the first day of a trip, the last visit of a place, or when a document was created
  * @param person the first person, such as the sender
+ * @param isPartial whether it was found by words, but lacks one or has only a longer word or a similar spelling
  */
 public record SearchHit(
         String id,
@@ -33,7 +34,28 @@ public record SearchHit(
         @JsonField(omitEmpty = true) Optional<PaymentAmount> payment,
         @JsonField(omitEmpty = true) Optional<OrderDetails> order,
         Match match,
-        @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled) {
+        @JsonField(value = "cancelled", omitEmpty = true) boolean isCancelled,
+        @JsonField(value = "partial", omitEmpty = true) boolean isPartial) {
+
+    /** The same result, as one that lacks a word of the query. */
+    public SearchHit toPartial() {
+        return new SearchHit(
+                id,
+                kind,
+                source,
+                time,
+                date,
+                title,
+                snippet,
+                document,
+                person,
+                where,
+                payment,
+                order,
+                match,
+                isCancelled,
+                true);
+    }
 
     /** The document or attachment that the snippet is from, with the page if it has pages. */
     public record Document(

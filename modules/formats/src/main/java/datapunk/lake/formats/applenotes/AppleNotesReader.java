@@ -43,12 +43,17 @@ public final class AppleNotesReader implements FormatReader {
                         + " Mac, or an unencrypted iPhone backup (not tested on a real one)",
                 "notes with their folder, checklists, tables, tags, links and the names of attachments; the titles of"
                         + " locked notes",
-                "deleted notes, the text of locked notes, formatting, drawings, and the notes of IMAP accounts");
+                "the text of locked notes, formatting, drawings, and the notes of IMAP accounts");
     }
 
     @Override
     public boolean isInOrderOfTime() {
         return false;
+    }
+
+    @Override
+    public int version() {
+        return 2;
     }
 
     /** The name decides only for files without a schema, and where the schema is cut off or far into the file. */

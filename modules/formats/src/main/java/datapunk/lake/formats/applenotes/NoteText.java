@@ -134,6 +134,7 @@ final class NoteText {
                         "Accounts", account, "Media", file.getText("ZIDENTIFIER"), file.getText("ZGENERATION"), name)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("/"));
-        note.attach(new Attachment(path, name, Optional.empty(), type, bytes), Optional.empty());
+        String folder = file.getText(file.getText("ZGENERATION").isEmpty() ? "ZIDENTIFIER" : "ZGENERATION");
+        note.attach(new Attachment(path, name, Optional.of(folder), type, bytes), Optional.empty());
     }
 }

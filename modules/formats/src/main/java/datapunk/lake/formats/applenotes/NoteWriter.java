@@ -57,7 +57,8 @@ final class NoteWriter {
         String id = note.getText("ZIDENTIFIER");
         if (id.isEmpty() && note.rowId() != 0) {
             sink.reject("row-unreadable", "ZIDENTIFIER", 0, "Row " + note.rowId() + " is missing or damaged.");
-        } else if (isDeleted(note) || folders.stream().anyMatch(NoteWriter::isDeleted)) {
+        } else if (note.isSet("ZMARKEDFORDELETION")
+                && note.findTime("ZCREATIONDATE").isEmpty()) {
             sink.count("deletedNotes");
         } else if (note.findTime("ZCREATIONDATE").isEmpty()
                 && note.getText("ZTITLE").isEmpty()) {
@@ -82,6 +83,9 @@ final class NoteWriter {
         note.findTime("ZMODIFICATIONDATE")
                 .ifPresent(time ->
                         attributes.put("modified", Instant.ofEpochMilli(time).toString()));
+        if (isDeleted(note) || folders.stream().anyMatch(NoteWriter::isDeleted)) {
+            parts.markTrashed(sink);
+        }
         if (note.isSet("ZISPINNED")) {
             attributes.putJson("pinned", "true");
         }

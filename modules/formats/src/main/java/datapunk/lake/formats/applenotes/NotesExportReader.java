@@ -43,7 +43,7 @@ public final class NotesExportReader implements FormatReader {
                 "Apple Notes (privacy export)",
                 "privacy.apple.com, “iCloud Notes” (not tested on a real export)",
                 "notes with their folder, times and the names of attachments",
-                "deleted notes; the date of notes that share a title");
+                "the attachments of deleted notes; the date of notes that share a title");
     }
 
     @Override
@@ -59,6 +59,11 @@ public final class NotesExportReader implements FormatReader {
     @Override
     public Set<ReadOptions.Option> options() {
         return Set.of(ReadOptions.Option.ZONE);
+    }
+
+    @Override
+    public int version() {
+        return 2;
     }
 
     /** A note is any text, so only its path tells. */
@@ -84,11 +89,7 @@ public final class NotesExportReader implements FormatReader {
             new DocumentReader().read(content, sink);
         } else {
             sink.count("notes");
-            if (path.get().isDeleted() || survey.isDeleted(path.get().title())) {
-                sink.count("deletedNotes");
-            } else {
-                readText(content, path.get(), survey, sink);
-            }
+            readText(content, path.get(), survey, sink);
         }
     }
 
@@ -127,7 +128,11 @@ public final class NotesExportReader implements FormatReader {
         for (String name : survey.listFilesBeside(content.path())) {
             note.attach(Attachment.at(name, content, Attachment.typeOf(name), -1), Optional.empty());
         }
-        Optional<NoteDetails> row = survey.findRow(path.title());
+        boolean isDeleted = path.isDeleted() || survey.isDeleted(path.title());
+        if (isDeleted) {
+            note.markTrashed(sink);
+        }
+        Optional<NoteDetails> row = survey.findRow(path.title(), isDeleted);
         ItemRecord.Builder item;
         if (row.isPresent()) {
             item = describe(row.get(), survey, new ZonelessTimes(content.options(), sink), note);

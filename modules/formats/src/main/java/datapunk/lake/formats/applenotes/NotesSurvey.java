@@ -117,13 +117,15 @@ final class NotesSurvey implements ExportFiles.Survey {
         return found != null && found.values().stream().allMatch(NoteDetails::isDeleted);
     }
 
-    /** Finds the row of a text, unless several rows or texts have its title. */
-    Optional<NoteDetails> findRow(String title) {
+    /** Finds the row of a text that is deleted or not, unless several such rows or texts have its title. */
+    Optional<NoteDetails> findRow(String title, boolean isDeleted) {
         String simple = NotePath.simplify(title);
         List<NoteDetails> found = rows.getOrDefault(simple, Map.of()).values().stream()
-                .filter(row -> !row.isDeleted())
+                .filter(row -> row.isDeleted() == isDeleted)
                 .toList();
-        return found.size() == 1 && textsByTitle.getOrDefault(simple, Set.of()).size() <= 1
+        return found.size() == 1
+                        && (isDeleted
+                                || textsByTitle.getOrDefault(simple, Set.of()).size() <= 1)
                 ? Optional.of(found.getFirst())
                 : Optional.empty();
     }

@@ -10,6 +10,7 @@ import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonOutline;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.JsonTreeWriter;
+import datapunk.lake.formats.notes.NoteBuilder;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
@@ -95,6 +96,9 @@ public final class KeepReader implements FormatReader {
         if (element.rejectReason().isPresent()) {
             sink.reject(element.rejectReason().get(), "", 0, element.fragment());
             return;
+        }
+        if (note.get("isTrashed").booleanValue().orElse(false)) {
+            sink.assumed(NoteBuilder.TRASH_NOTICE);
         }
         OptionalLong created = time(note, CREATED);
         OptionalLong edited = time(note, EDITED);

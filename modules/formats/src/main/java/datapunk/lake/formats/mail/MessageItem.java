@@ -11,6 +11,7 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.ContentHashes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Set;
 final class MessageItem {
     private static final Feed FEED = new Feed("mail", Feed.Precision.SECOND, false);
     private static final String GMAIL_LABELS = "X-Gmail-Labels";
+    private static final Set<String> TRASH_LABELS = Set.of("Trash", "Bin", "Papierkorb");
     private static final String MESSAGE_ID = "Message-ID";
     /** Longest header of a program that still may say something to a person, in characters. */
     private static final int LONGEST_OWN = 200;
@@ -66,6 +68,9 @@ final class MessageItem {
         sink.count("messages");
         sink.count("message_ids", id.isEmpty() ? 0 : 1);
         sink.count("gmail_labels", headers.first(GMAIL_LABELS).isEmpty() ? 0 : 1);
+        if (hasLabel(headers, TRASH_LABELS)) {
+            sink.assumed("Emails from the trash are hidden. You can restore them in Settings.");
+        }
         String subject = cut(headers.text("Subject"));
         String text = message.text();
         var attributes = new AttributesBuilder();
@@ -99,9 +104,13 @@ final class MessageItem {
 
     /** Whether an email has the label that Gmail, Outlook's files and connections give to spam. */
     static boolean isSpam(Headers headers) {
+        return hasLabel(headers, Set.of("Spam"));
+    }
+
+    private static boolean hasLabel(Headers headers, Set<String> labels) {
         return headers.all().stream()
                 .filter(header -> header.name().equalsIgnoreCase(GMAIL_LABELS))
-                .anyMatch(header -> splitLabels(headers.text(header)).contains("Spam"));
+                .anyMatch(header -> !Collections.disjoint(splitLabels(headers.text(header)), labels));
     }
 
     private static List<String> splitLabels(String text) {

@@ -20,6 +20,9 @@ public final class NoteBuilder {
     /** Most characters of a text. */
     public static final int MAX_TEXT = 1_000_000;
 
+    /** What the report says about notes that their source has in the trash. */
+    public static final String TRASH_NOTICE = "Notes from the trash are hidden. You can restore them in Settings.";
+
     private static final int MAX_TITLE = 1000;
     /** Most tags, links or attachments that a note lists. */
     private static final int MAX_LISTED = 1000;
@@ -62,6 +65,7 @@ public final class NoteBuilder {
     public void attach(Attachment file, Optional<ItemRecord> item) {
         var json = new AttributesBuilder();
         json.put("name", file.name());
+        file.folder().ifPresent(folder -> json.put("folder", folder));
         json.put("type", file.type());
         if (file.bytes() >= 0) {
             json.putJson("bytes", Long.toString(file.bytes()));
@@ -74,6 +78,13 @@ public final class NoteBuilder {
         if (!file.path().isEmpty()) {
             add(paths, clean(file.path()));
         }
+    }
+
+    /** Notes that its source has the note in the trash, so that the lake hides it. */
+    public void markTrashed(Sink sink) {
+        sink.count("deletedNotes");
+        sink.assumed(TRASH_NOTICE);
+        attributes.putJson("trashed", "true");
     }
 
     /** Notes that a part of the note was too long to be read. */

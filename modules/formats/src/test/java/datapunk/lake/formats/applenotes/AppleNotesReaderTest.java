@@ -84,16 +84,21 @@ final class AppleNotesReaderTest {
                 note.texts().media());
         assertEquals(
                 "{'folder':'Travel/2024','modified':'2024-06-01T11:00:00Z','pinned':true,'labels':[{'name':'coast'}],"
-                        + "'attachments':[{'name':'ticket.pdf','type':'com.adobe.pdf','bytes':1234}]}",
+                        + "'attachments':[{'name':'ticket.pdf','folder':'1_A','type':'com.adobe.pdf','bytes':1234}]}",
                 note.attributes().replace('"', '\''));
     }
 
     @Test
-    void lockedNotesKeepOnlyTheirTitleAndDeletedOnesAreCounted() {
+    void lockedNotesKeepOnlyTheirTitleAndDeletedOnesAreMarked() {
         CollectingSink sink = read(SAMPLE);
 
-        assertEquals(List.of("Lighthouse tour", "Safe"), listTitles(sink));
-        assertEquals("", sink.items().getLast().texts().body());
+        assertEquals(List.of("Lighthouse tour", "Safe", "In the bin", "Gone"), listTitles(sink));
+        assertEquals("", sink.items().get(1).texts().body());
+        assertEquals(
+                List.of(false, false, true, true),
+                sink.items().stream()
+                        .map(note -> note.attributes().contains("\"trashed\":true"))
+                        .toList());
         assertEquals(
                 List.of(4L, 2L, 1L),
                 Stream.of("notes", "deletedNotes", "lockedNotes")

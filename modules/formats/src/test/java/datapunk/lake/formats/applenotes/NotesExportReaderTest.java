@@ -83,7 +83,10 @@ final class NotesExportReaderTest {
         CollectingSink sink = read(zip);
 
         assertEquals(
-                List.of("Lighthouse tour|Book the ferry|2024-06-01T10:00:00Z", "Milk, eggs||2024-06-02T08:30:00Z"),
+                List.of(
+                        "Lighthouse tour|Book the ferry|2024-06-01T10:00:00Z",
+                        "In the bin||2024-06-03T09:00:00Z",
+                        "Milk, eggs||2024-06-02T08:30:00Z"),
                 describe(sink));
         assertEquals(List.of("ticket.pdf"), sink.items().getFirst().texts().media());
         assertTrue(sink.items().getFirst().attributes().contains("\"folder\":\"Travel\""));
@@ -133,14 +136,14 @@ final class NotesExportReaderTest {
     }
 
     @Test
-    void aDeletedRowLeavesItsTextOutAndAWrongTimeIsRejected() throws IOException {
+    void aDeletedRowMarksItsTextAndAWrongTimeIsRejected() throws IOException {
         CollectingSink sink = read(TestArchives.zip(
                 TABLE,
                 HEADER + "Old,01-02-2024 03:04:05,,No,Yes\nOdd,31-02-2024 03:04:05,01-02-2024 03:04:05,No,No\n",
                 ROOT + "Notes/Old/Old.txt",
                 "Old"));
 
-        assertEquals(List.of(), sink.records);
+        assertTrue(sink.only(ObservationKind.NOTE).attributes().contains("\"trashed\":true"));
         assertEquals(List.of("time-invalid Created On"), sink.reasons());
     }
 

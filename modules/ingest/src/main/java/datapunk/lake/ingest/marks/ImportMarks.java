@@ -54,11 +54,11 @@ public final class ImportMarks {
         }
     }
 
-    /** Removes the attachments that belong to deleted messages, which is known only when all files are stored. */
+    /** Hides the trash of the sources, and removes the attachments of removed items. That needs all files stored. */
     public void finish(UUID importId) {
-        if (readSummary().tookAttachments()) {
-            store.ask(MarkApi.FINISH, new MarkApi.ImportEnd(owner, importId));
-        }
+        store.ask(
+                MarkApi.FINISH,
+                new MarkApi.ImportEnd(owner, importId, readSummary().tookAttachments()));
     }
 
     /** Reads one file of a content. */

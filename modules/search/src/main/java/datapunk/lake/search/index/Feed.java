@@ -63,6 +63,21 @@ public record Feed(Bus bus, Owner owner) {
         return bus.ask(FeedApi.DAYS, new FeedApi.ReadDays(owner, stream, days, after, texts));
     }
 
+    void forEachHidden(ItemConsumer consumer) throws IOException {
+        Optional<ItemKey> after = Optional.empty();
+        do {
+            List<FeedItem> page = bus.ask(FeedApi.HIDDEN, new FeedApi.ReadHidden(owner, after))
+                    .await()
+                    .items();
+            for (FeedItem item : page) {
+                consumer.accept(item);
+            }
+            after = page.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(page.getLast().key());
+        } while (after.isPresent());
+    }
+
     /** Passes on the items that still exist, without holding them all in memory. */
     void items(List<ItemKey> keys, boolean interactive, ItemConsumer consumer) throws IOException {
         for (int read = 0; read < keys.size(); ) {

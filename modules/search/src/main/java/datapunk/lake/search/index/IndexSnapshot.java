@@ -103,6 +103,11 @@ public final class IndexSnapshot implements Closeable {
         return spellings;
     }
 
+    /** Passes on the hidden items that may name people. The index has none of them. */
+    public void forEachHidden(Feed.ItemConsumer consumer) throws IOException {
+        account.feed().forEachHidden(consumer);
+    }
+
     /** The files of chats, as the database has them now. */
     public FeedApi.ChatFiles listChatFiles() {
         return account.feed().listChatFiles();

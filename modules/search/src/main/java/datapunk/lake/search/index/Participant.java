@@ -1,6 +1,8 @@
 package datapunk.lake.search.index;
 
 import datapunk.lake.bus.store.PersonId;
+import datapunk.lake.bus.store.feed.FeedItem;
+import java.util.List;
 import org.apache.lucene.util.BytesRef;
 
 /**
@@ -43,6 +45,11 @@ public record Participant(Role role, String source, PersonId alias, String name)
         public boolean isSender() {
             return this == USER || this == SENDER || this == BULK_SENDER;
         }
+    }
+
+    /** Finds those of an item, as the index has them. */
+    public static List<Participant> readAll(FeedItem item) {
+        return ParticipantReader.read(item);
     }
 
     /** Reads a value of {@link Columns#participants}. */

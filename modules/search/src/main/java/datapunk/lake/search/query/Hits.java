@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,12 +52,20 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
 
     /** The results in the same order, without those whose record is gone. */
     List<SearchHit> of(List<Candidate> candidates) throws IOException {
-        return load(candidates, (hit, _) -> hit);
+        return of(candidates, _ -> false);
+    }
+
+    /** The same, for a search whose words some documents match only in part. */
+    List<SearchHit> of(List<Candidate> candidates, IntPredicate isPartial) throws IOException {
+        return load(candidates, isPartial, (hit, _) -> hit);
     }
 
     /** The same, with the times and lines that the list of a topic shows. */
     List<TopicRecord> listRecords(List<Candidate> candidates) throws IOException {
-        return load(candidates, (hit, item) -> new TopicRecord(hit, formatLocalTime(hit, item), listLines(item)));
+        return load(
+                candidates,
+                _ -> false,
+                (hit, item) -> new TopicRecord(hit, formatLocalTime(hit, item), listLines(item)));
     }
 
     /** An appointment of whole days is stored as a midnight without a zone. */
@@ -84,15 +93,16 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 : lines;
     }
 
-    private <T> List<T> load(List<Candidate> candidates, BiFunction<SearchHit, FeedItem, T> describe)
+    private <T> List<T> load(
+            List<Candidate> candidates, IntPredicate isPartial, BiFunction<SearchHit, FeedItem, T> describe)
             throws IOException {
         Map<Integer, Match> matches = candidates.stream().collect(Collectors.toMap(Candidate::doc, Candidate::match));
         Map<Integer, T> hits = new HashMap<>();
-        snapshot.load(
-                matches.keySet(),
-                true,
-                (doc, item) ->
-                        hits.put(doc, describe.apply(of(doc, item, matches.getOrDefault(doc, Match.FILTER)), item)));
+        snapshot.load(matches.keySet(), true, (doc, item) -> {
+            SearchHit hit = of(doc, item, matches.getOrDefault(doc, Match.FILTER));
+            boolean lacksWords = hit.match() != Match.MEANING && isPartial.test(doc);
+            hits.put(doc, describe.apply(lacksWords ? hit.toPartial() : hit, item));
+        });
         return candidates.stream()
                 .flatMap(one -> Stream.ofNullable(hits.get(one.doc())))
                 .toList();
@@ -133,7 +143,8 @@ record Hits(IndexSnapshot snapshot, PeriodFilter period, Highlighter highlighter
                 PaymentAmount.read(item.tags().envelope()::get).filter(_ -> item.kind() == ObservationKind.PAYMENT),
                 order,
                 match,
-                item.tags().isCancelled());
+                item.tags().isCancelled(),
+                false);
     }
 
     private ZoneId findZone(FeedItem item, Locality locality) {

@@ -34,7 +34,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.Query;
@@ -169,7 +171,9 @@ public final class Search {
         var ranking =
                 new Ranking(matcher, new Ranking.Sources(plan.query(), wordMatch, fusion, content.photos()), sort);
         List<SearchHit> hits = new ArrayList<>();
-        Candidate last = fill(hits, ranking, scope);
+        Optional<FixedBitSet> exact = words.hasText() ? Optional.of(findExact(plan)) : Optional.empty();
+        Candidate last =
+                fill(hits, ranking, doc -> exact.filter(docs -> !docs.get(doc)).isPresent(), scope);
         // An index that is behind could suggest a word that was just deleted.
         boolean isCurrent = matcher.snapshot().isCurrent();
         boolean hasCorrections = isCurrent && plan.mode() != Mode.MEANING && original.isEmpty();
@@ -208,23 +212,30 @@ public final class Search {
         ContentMatches content = matchContent(photos);
         Plan plan = new SearchPlanner(request, parsed, words, matcher, original, content).plan(vectors, embedder);
         FixedBitSet byWords = matcher.bits(plan.query());
-        // After a space, the last word is no prefix.
+        FixedBitSet exact = findExact(plan);
+        byWords.or(exact);
+        FixedBitSet all = byWords.clone();
+        plan.fusion().scores().keySet().forEach(all::set);
+        content.photos().forEach(photo -> all.set(photo.doc()));
+        return new Matches(exact, byWords, all, findIncompleteKinds());
+    }
+
+    /** Finds the results that have every word. After a space, the last word is no prefix. */
+    private FixedBitSet findExact(Plan plan) throws IOException {
         var finished = new ParsedQuery(
                 parsed.query() + " ",
                 parsed.parts(),
                 parsed.filters(),
                 parsed.unknownOperators(),
                 parsed.preferences());
-        FixedBitSet exact = matcher.bits(buildWords(finished, false).matchEachWord());
-        exact.and(byWords);
+        FixedBitSet exact = matcher.bits(new BooleanQuery.Builder()
+                .add(buildWords(finished, false).matchEachWord(), BooleanClause.Occur.FILTER)
+                .add(plan.query(), BooleanClause.Occur.FILTER)
+                .build());
         if (plan.mode() != Mode.MEANING) {
             findTitled().forEach(titled -> exact.set(titled.doc()));
-            byWords.or(exact);
         }
-        FixedBitSet all = byWords.clone();
-        plan.fusion().scores().keySet().forEach(all::set);
-        content.photos().forEach(photo -> all.set(photo.doc()));
-        return new Matches(exact, byWords, all, findIncompleteKinds());
+        return exact;
     }
 
     /** Lists the documents that a search for photos finds, without ranking them. Empty unless all photos were searched by content. */
@@ -299,7 +310,8 @@ public final class Search {
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */
-    private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking, RequestScope scope) throws IOException {
+    private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking, IntPredicate isPartial, RequestScope scope)
+            throws IOException {
         var loader = new Hits(
                 matcher.snapshot(), matcher.filter().period(), words.highlighter(), showsPlaces(), request.zone());
         SearchRequest.Page page = request.page();
@@ -317,7 +329,7 @@ public final class Search {
                     return last;
                 }
                 List<Candidate> used = found.subList(from, Math.min(usable, from + LOADED_AT_ONCE));
-                for (SearchHit hit : loader.of(used)) {
+                for (SearchHit hit : loader.of(used, isPartial)) {
                     hits.add(hit);
                     titleChars += hit.title().value().length();
                 }

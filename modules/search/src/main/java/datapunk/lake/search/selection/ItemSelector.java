@@ -8,26 +8,24 @@ import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.bus.store.removal.SelectionApi.Preview;
 import datapunk.lake.bus.store.removal.SelectionApi.SelectedItem;
+import datapunk.lake.bus.store.removal.Spared;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Columns;
-import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.index.Kinds;
-import datapunk.lake.search.people.PersonRecords;
 import datapunk.lake.search.people.RosterCache;
 import datapunk.lake.search.query.CallerRecords;
 import datapunk.lake.search.query.Search;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.util.FixedBitSet;
@@ -50,7 +48,12 @@ public final class ItemSelector {
     private final Map<String, FixedBitSet> reasons = new LinkedHashMap<>();
 
     private final Set<SelectedItem> items = new HashSet<>();
-    private final List<String> aliases = new ArrayList<>();
+    /** The counts of the reasons among the items that the index does not have. */
+    private final Map<String, Integer> unindexedIncludes = new TreeMap<>();
+
+    private final Map<String, Integer> unindexedStays = new TreeMap<>();
+    private Optional<SelectionApi.Subject> person = Optional.empty();
+    private Optional<MatchApi.Offers> offers = Optional.empty();
 
     /** Whether the same request may select other items once everything is indexed. That is never so for IDs alone. */
     private boolean isIncomplete;
@@ -75,76 +78,74 @@ public final class ItemSelector {
         isIncomplete |= (matches.incompleteKinds() & ~leftOut) != 0;
     }
 
-    /** Adds everything about a person. */
-    public void addPerson(RosterCache rosters, String idOrName) throws IOException {
-        var person = new PersonRecords(rosters.read(records), records, idOrName);
-        isIncomplete |= !records.snapshot().isCurrent();
-        var own = new FixedBitSet(chosen.length());
-        var shared = new FixedBitSet(chosen.length());
-        Set<UUID> cards = Set.copyOf(person.listCards());
-        records.forEachNumbered(
-                person.matchRecords(), (doc, columns) -> (person.isShared(columns) ? shared : own).set(doc));
-        chosen.or(own);
-        if (request.limits().withShared()) {
-            chosen.or(shared);
-        }
-        reasons.put("shared", shared);
-        reasons.put("mentions", subtract(subtract(findMentions(person, cards), own), shared));
+    /** Adds everything about the person of the request. */
+    public void addPerson(RosterCache rosters) throws IOException {
+        var selector = new PersonSelector(rosters, records, request);
+        MatchApi.PersonChoice choice = request.person().orElseThrow();
         MatchApi.Limits limits = request.limits();
-        if (limits.except().isEmpty() && unwanted.isEmpty() && (limits.withShared() || shared.cardinality() == 0)) {
-            aliases.addAll(person.listAliases());
+        isIncomplete |= !records.snapshot().isCurrent();
+        chosen.or(selector.listOwn());
+        FixedBitSet shared = selector.listShared();
+        addReason("shared", shared, limits.withShared());
+        addReason("mentions", selector.findMentions(), choice.withMentions());
+        addReason("firstName", selector.findFirstNameMentions(), choice.withFirstName());
+        for (PersonSelector.Unindexed found : selector.listUnindexed()) {
+            if (found.isShared() && !limits.withShared()) {
+                unindexedStays.merge("shared", 1, Integer::sum);
+            } else if (!limits.except().contains(found.item().id()) && add(found.item())) {
+                unindexedIncludes.merge("hidden", found.isHidden() ? 1 : 0, Integer::sum);
+                unindexedIncludes.merge("shared", found.isShared() ? 1 : 0, Integer::sum);
+            }
         }
-        cards.stream()
-                .map(card -> new SelectedItem(new ItemId(ItemId.NO_TIME, card), ObservationKind.CONTACT))
-                .filter(card -> !request.limits().except().contains(card.id())
-                        && !unwanted.contains(card.kind().code()))
-                .forEach(items::add);
+        boolean keepsShared = !limits.withShared() && (shared.cardinality() > 0 || !unindexedStays.isEmpty());
+        person = Optional.of(selector.describe(limits.except().isEmpty() && unwanted.isEmpty() && !keepsShared));
+        offers = Optional.of(selector.listOffers());
     }
 
-    /** The notices of a chat with the person have its name, but the store adds them to the selection. */
-    private FixedBitSet findMentions(PersonRecords person, Set<UUID> cards) throws IOException {
-        var mentions = new FixedBitSet(chosen.length());
-        FixedBitSet named = records.findMatches(person.matchName(Documents.PEOPLE));
-        records.forEachNumbered(person.matchName(Documents.WORDS), (doc, columns) -> {
-            boolean isNotice = named.get(doc)
-                    && Kinds.code(columns.kind()).equals(ObservationKind.CHAT.code())
-                    && !columns.hasParticipants();
-            if (!isNotice && !cards.contains(columns.key().id())) {
-                mentions.set(doc);
-            }
-        });
-        return mentions;
+    private void addReason(String name, FixedBitSet docs, boolean isChosen) {
+        reasons.put(name, docs);
+        if (isChosen) {
+            chosen.or(docs);
+        }
     }
 
     /** Returns the items; fault {@code selection-too-large}. */
     public MatchApi.FoundItems finish() throws IOException {
         var derived = new FixedBitSet(chosen.length());
         var selected = new FixedBitSet(chosen.length());
+        Set<ItemId> spared = new HashSet<>();
         chosen.andNot(excepted);
         records.forEachNumbered(MatchAllDocsQuery.INSTANCE, (doc, columns) -> {
             if (unwanted.contains(Kinds.code(columns.kind()))) {
                 excepted.set(doc);
+            } else if (excepted.get(doc) && records.snapshot().derived(doc).isEmpty()) {
+                SelectedItem item = toItem(columns);
+                spared.add(Spared.identify(item.kind(), item.id()));
             } else if (chosen.get(doc) && records.snapshot().derived(doc).isPresent()) {
                 derived.set(doc);
             } else if (chosen.get(doc)) {
                 selected.set(doc);
-                add(columns);
+                add(toItem(columns));
             }
         });
         reasons.put("derived", derived);
         Map<String, Integer> kinds = new TreeMap<>();
         items.forEach(item -> kinds.merge(item.kind().code(), 1, Integer::sum));
-        Map<String, Integer> includes = new TreeMap<>();
-        Map<String, Integer> stays = new TreeMap<>();
+        Map<String, Integer> includes = new TreeMap<>(unindexedIncludes);
+        Map<String, Integer> stays = new TreeMap<>(unindexedStays);
         reasons.forEach((reason, docs) -> {
-            includes.put(reason, (int) FixedBitSet.intersectionCount(docs, selected));
-            stays.put(reason, subtract(subtract(docs, selected), excepted).cardinality());
+            includes.merge(reason, (int) FixedBitSet.intersectionCount(docs, selected), Integer::sum);
+            stays.merge(reason, subtract(subtract(docs, selected), excepted).cardinality(), Integer::sum);
         });
         return new MatchApi.FoundItems(
-                List.copyOf(items), new Preview(kinds, includes, stays, isIncomplete), List.copyOf(aliases));
+                List.copyOf(items),
+                new Preview(kinds, includes, stays, isIncomplete),
+                new Spared(request.limits().exceptKinds(), spared),
+                person,
+                offers);
     }
 
-    private void add(Columns columns) throws IOException {
+    private boolean add(SelectedItem item) {
         if (items.size() >= SelectionApi.MAX_ITEMS) {
             throw Fault.user(
                             "selection-too-large",
@@ -154,13 +155,20 @@ public final class ItemSelector {
                                     SelectionApi.MAX_ITEMS))
                     .exception();
         }
-        FeedApi.ItemKey key = columns.key();
-        items.add(new SelectedItem(
-                new ItemId(key.start() == FeedItem.NO_TIME ? ItemId.NO_TIME : key.start(), key.id()),
-                ObservationKind.of(Kinds.code(columns.kind())).orElseThrow()));
+        return items.add(item);
     }
 
-    private static FixedBitSet subtract(FixedBitSet docs, FixedBitSet others) {
+    private static SelectedItem toItem(Columns columns) throws IOException {
+        return toItem(
+                columns.key(), ObservationKind.of(Kinds.code(columns.kind())).orElseThrow());
+    }
+
+    static SelectedItem toItem(FeedApi.ItemKey key, ObservationKind kind) {
+        return new SelectedItem(
+                new ItemId(key.start() == FeedItem.NO_TIME ? ItemId.NO_TIME : key.start(), key.id()), kind);
+    }
+
+    static FixedBitSet subtract(FixedBitSet docs, FixedBitSet others) {
         FixedBitSet rest = docs.clone();
         rest.andNot(others);
         return rest;

@@ -68,6 +68,16 @@ final class FeedItems {
                 .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
     }
 
+    /** A page of the hidden items that may name people. */
+    Future<Items> ofHidden(FeedApi.ReadHidden request) {
+        Tuple values = Tuple.of(
+                request.owner().shard(),
+                request.after().map(ItemKey::id).orElse(FIRST_ID),
+                ItemScan.time(request.after().map(ItemKey::start).orElse(Long.MIN_VALUE)));
+        return rows("hidden", true, false, values)
+                .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
+    }
+
     private static String photos(String source) {
         return Sql.of(FeedItems.class, "photos").formatted(Sql.of(FeedItems.class, source));
     }
@@ -104,7 +114,8 @@ final class FeedItems {
 
     private Future<List<Row>> rows(String source, boolean texts, boolean stays, Tuple values) {
         boolean arePhotos = source.startsWith("photo_");
-        String files = arePhotos ? "d.item = any (i.files)" : "i.attributes ?| '{attachments,bytes}' and d.item = i.id";
+        String ownFiles = source.equals("hidden") ? "false" : "i.attributes ?| '{attachments,bytes}' and d.item = i.id";
+        String files = arePhotos ? "d.item = any (i.files)" : ownFiles;
         String sql = Sql.of(FeedItems.class, "items")
                 .formatted(arePhotos ? photos(source) : Sql.of(FeedItems.class, source), texts, stays, files);
         return pool.preparedQuery(sql)

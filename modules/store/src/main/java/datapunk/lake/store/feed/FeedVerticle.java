@@ -41,6 +41,7 @@ public final class FeedVerticle extends VerticleBase {
         bus.answer(FeedApi.PLACE_COUNTS, this::countPlaces);
         bus.answer(FeedApi.DEMAND, _ -> Future.succeededFuture(new FeedApi.Demand(throttle.isAsked())));
         bus.answer(FeedApi.DAYS, items::ofDays);
+        bus.answer(FeedApi.HIDDEN, items::ofHidden);
         bus.answer(FeedApi.ITEMS, request -> {
             Runnable answered = request.interactive() ? throttle.asked() : () -> {};
             return items.ofKeys(request).onComplete(_ -> answered.run());

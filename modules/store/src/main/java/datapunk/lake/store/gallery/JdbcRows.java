@@ -41,6 +41,14 @@ record JdbcRows(Connection connection, int shard) implements RowSource {
         return run(Sql.of(LakeSnapshot.class, name), more);
     }
 
+    /** Runs a statement of {@link #rows} as if no item were hidden. */
+    List<Row> rowsWithHidden(String name, Object... more) {
+        return run(
+                "with item as not materialized (table stored_item) select * from (\n" + Sql.of(LakeSnapshot.class, name)
+                        + "\n) asked",
+                more);
+    }
+
     /** Runs a statement of this package, whose first parameter is the shard. */
     List<Row> own(String name, Object... more) {
         return run(Sql.of(JdbcRows.class, name), more);

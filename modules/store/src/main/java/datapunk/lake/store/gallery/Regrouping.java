@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 final class Regrouping {
     private static final Logger LOG = Logger.getLogger(Regrouping.class.getName());
     private static final int ROUNDS = 5;
-    private static final int ITEMS_AT_ONCE = 4_000;
+    static final int ITEMS_AT_ONCE = 4_000;
     /** Copies in other folders are matched by their times, which can be this far apart; milliseconds. */
-    private static final long CONTEXT = 27 * 3_600_000L;
+    static final long CONTEXT = 27 * 3_600_000L;
     /** Around denser periods the context is narrower, which limits the memory. */
     private static final int ITEMS_WITH_CONTEXT = 16_000;
     /** Days with at most this many between them are read together. */

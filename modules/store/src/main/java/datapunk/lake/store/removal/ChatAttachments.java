@@ -1,9 +1,9 @@
 package datapunk.lake.store.removal;
 
-import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.bus.store.removal.RemovalApi;
-import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.removal.expansion.FileUses;
+import datapunk.lake.store.removal.expansion.FileUses.UsedFile;
+import datapunk.lake.store.removal.expansion.Part;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,18 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Decides which chat files go along with messages. */
+/** Finds the chat files whose messages are no longer stored. */
 record ChatAttachments(Statements statements, int shard) {
-    /** The entries by the IDs of their files. The entries must be marked, and their messages still stored. */
-    Map<UUID, String> findOfEntries(String... entries) throws SQLException {
-        Map<UUID, String> files = new HashMap<>();
-        statements
-                .query("files_of_entry", shard, entries)
-                .forEach(row -> files.put(row.getObject(1, UUID.class), row.getString(2)));
-        return files;
-    }
-
-    /** The same for the deleted messages that an import has skipped. */
+    /** The entries of the deleted messages that an import has skipped, by the IDs of their files. */
     Map<UUID, String> findOfSkipped(UUID importId) throws SQLException {
         Map<UUID, String> files = new HashMap<>();
         statements
@@ -31,25 +22,16 @@ record ChatAttachments(Statements statements, int shard) {
         return files;
     }
 
-    /** Those of the files that came only with chats, and that no stored message uses. */
-    List<Part> findUnused(Collection<UUID> files) throws SQLException {
-        return files.isEmpty() ? List.of() : Part.read(statements, "files_unused", shard, files.toArray(UUID[]::new));
+    /** Finds some files with the messages that use them. */
+    List<UsedFile> find(Collection<UUID> files) throws SQLException {
+        return new FileUses(statements.connection(), shard).ofChatFiles(files);
     }
 
-    /** Counts the files, before the unused ones are deleted or kept. */
-    Attachments count(Collection<UUID> files, List<Part> unused, boolean deletes) throws SQLException {
-        int own = (int) unused.stream().map(Part::id).distinct().count();
-        int shared = (int) statements.queryLong("files_stored", shard, files.toArray(UUID[]::new)) - own;
-        return deletes
-                ? new Attachments(own, 0, shared, List.of())
-                : new Attachments(
-                        0,
-                        own,
-                        shared,
-                        unused.stream()
-                                .limit(RemovalApi.MAX_IDS)
-                                .map(part -> new ItemId(
-                                        part.time() == Long.MIN_VALUE ? ItemId.NO_TIME : part.time(), part.id()))
-                                .toList());
+    /** Those of the files that came only with chats, and that no stored message uses. */
+    static List<Part> listUnused(List<UsedFile> files) {
+        return files.stream()
+                .filter(file -> file.isExclusive() && file.users().isEmpty())
+                .map(UsedFile::part)
+                .toList();
     }
 }

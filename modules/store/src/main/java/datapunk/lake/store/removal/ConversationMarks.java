@@ -5,6 +5,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.removal.expansion.Part;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

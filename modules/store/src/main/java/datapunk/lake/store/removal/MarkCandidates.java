@@ -12,6 +12,7 @@ import datapunk.lake.model.Item;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.removal.expansion.Part;
 import datapunk.lake.store.removal.period.DeletedTimes;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;

@@ -11,6 +11,7 @@ import datapunk.lake.model.Span;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.PositionRedactor;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.removal.expansion.Part;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

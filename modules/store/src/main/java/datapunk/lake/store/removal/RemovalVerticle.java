@@ -68,25 +68,36 @@ public final class RemovalVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(
                 RemovalApi.HIDE,
-                asked -> entries(asked).compose(found -> write(asked.owner(), false, removal -> removal.hide(found))));
+                asked -> entries(asked)
+                        .compose(found -> write(
+                                asked.owner(),
+                                false,
+                                removal -> removal.getHiding().hide(found))));
         bus.answer(RemovalApi.DELETE, this::delete);
+        bus.answer(
+                RemovalApi.RESTORE,
+                asked -> write(
+                        asked.owner(), false, removal -> removal.getHiding().restore(asked.ids())));
+        bus.answer(
+                RemovalApi.RESTORE_TRASH,
+                asked -> write(
+                        asked.owner(),
+                        false,
+                        removal -> new RemovalApi.Untrashed(removal.getHiding().restoreTrash(asked.kind()))));
         bus.answer(RemovalApi.REPEAT, asked -> write(asked.owner(), false, removal -> removal.repeat(asked.entries())));
-        bus.answer(RemovalApi.RESTORE, asked -> write(asked.owner(), false, removal -> removal.restore(asked.ids())));
         bus.answer(
                 RemovalApi.WITHDRAW,
                 asked -> write(asked.owner(), false, removal -> {
                     removal.withdraw(Stream.of(asked.feed(), asked.kind()), asked.items());
                     return Done.DONE;
                 }));
-        bus.answer(
-                ExportApi.IMPORT_MARKS,
-                edits -> write(edits.owner(), false, removal -> removal.importMarks(edits.marks())));
+        bus.answer(ExportApi.IMPORT_MARKS, edits -> write(edits.owner(), false, removal -> removal.importMarks(edits)));
         bus.answer(RemovalApi.LIST, asked -> writing.threads().read(() -> list(asked)));
         bus.answer(
                 RemovalApi.CHAT_FILES,
                 asked -> write(
                         asked.owner(), false, removal -> removal.removeChatFiles(asked.importId(), asked.removes())));
-        bus.answer(MarkApi.FINISH, asked -> write(asked.owner(), false, removal -> removal.finishImport(asked.id())));
+        bus.answer(MarkApi.FINISH, this::finishImport);
         bus.answer(MarkApi.SUMMARY, asked -> read(asked.owner(), MarkCandidates::summarise));
         bus.answer(MarkApi.CANDIDATES, asked -> read(asked.owner(), marks -> marks.find(asked)));
         bus.answer(
@@ -105,6 +116,17 @@ public final class RemovalVerticle extends VerticleBase {
         }
         return deleted.compose(outcome -> bus.ask(TailApi.CLEAR_HELD, new TailApi.ClearHeld(owner, Set.of()))
                 .map(outcome));
+    }
+
+    /** The import updates the gallery and the timeline next, so the trash need not wait for them. */
+    private Future<Done> finishImport(MarkApi.ImportEnd asked) {
+        Future<Done> cleared = asked.tookAttachments()
+                ? write(asked.owner(), false, removal -> removal.finishImport(asked.id()))
+                : Future.succeededFuture(Done.DONE);
+        var trash = new SourceTrash(writing.connections(), writing.hint());
+        return cleared.compose(_ -> writing.threads().write(() -> trash.followImport(asked.owner(), asked.id())))
+                .compose(change -> change.map(writing.publish()).orElseGet(Future::succeededFuture))
+                .map(Done.DONE);
     }
 
     private <T> Future<T> read(Owner owner, Query<T> query) {

@@ -127,7 +127,8 @@ public final class Schema {
             "V112_import_gains",
             "V113_automatic_rereads",
             "V114_removal_log",
-            "V115_deleted_notes");
+            "V115_deleted_notes",
+            "V116_removal_holds");
 
     private Schema() {}
 

@@ -26,6 +26,7 @@ import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.identity.ContentIds;
 import datapunk.lake.store.index.PendingFixes;
+import datapunk.lake.store.removal.arrivals.AttachmentNames;
 import datapunk.lake.store.removal.arrivals.DeletedItems;
 import datapunk.lake.store.removal.arrivals.JoinedConversations;
 import datapunk.lake.store.removal.arrivals.Quotations;
@@ -166,8 +167,9 @@ final class ChunkCommit {
                 deletedItems.noteSkipped(part.reading(), reported);
                 deletedItems.noteAttachments(part.reading(), reported, wanted);
             }
-            Observations allowed = deletedTimes.without(
-                    new Quotations(connection, shard).clearReported(part.reading(), append.observations(), wanted));
+            Observations allowed = deletedTimes.without(new AttachmentNames(connection, shard)
+                    .clearReported(new Quotations(connection, shard)
+                            .clearReported(part.reading(), append.observations(), wanted)));
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
             localities.putAll(localitiesOf(allowed, append));
             deletedTimes.note(connection, shard, part.reading(), reported);

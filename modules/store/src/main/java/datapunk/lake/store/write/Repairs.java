@@ -66,7 +66,7 @@ record Repairs(WriteConnections connections, StoreWriter writer, boolean hint) {
         if (step.response().any()) {
             return step;
         }
-        Optional<Change> derived = writer.updateIndex(new UpdateIndex(owner, true));
+        Optional<Change> derived = writer.followRemoval(owner);
         connections.transaction(UnusedLocalities::delete);
         return new Step<>(step.response(), derived);
     }

@@ -47,6 +47,7 @@ import datapunk.lake.store.gallery.PhotoAnchors;
 import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.removal.SourceTrash;
 import datapunk.lake.store.removal.arrivals.DeletedItems;
 import datapunk.lake.store.removal.period.Deletion;
 import datapunk.lake.store.removal.reading.KindRemoval;
@@ -220,14 +221,19 @@ public final class StoreWriter implements AutoCloseable {
             new ItemVersions(c, close.owner().shard(), change.builder()).chooseAfter(close.id());
             return change.log();
         });
-        Optional<Change> derived = chosen.isPresent() ? updateIndex(new UpdateIndex(close.owner(), false)) : chosen;
+        Optional<Change> hidden = close.status() == Ledger.Status.DONE
+                ? Optional.empty()
+                : new SourceTrash(writeConnections, hint).followAll(close.owner());
+        Optional<Change> changed = hidden.or(() -> chosen);
+        Optional<Change> derived =
+                changed.isPresent() ? updateIndex(new UpdateIndex(close.owner(), hidden.isPresent())) : changed;
         writeConnections.transaction(c -> {
             new LedgerWriter(c).close(close, term);
             gains.end(c, close.owner().shard(), close.id());
             return Done.DONE;
         });
         claims.release(close.id());
-        return derived.or(() -> chosen);
+        return derived.or(() -> changed);
     }
 
     /**
@@ -390,7 +396,7 @@ public final class StoreWriter implements AutoCloseable {
             Locks.addition(c, undo.owner().shard());
             return new UndoImport(c, undo, hint).run();
         });
-        Optional<Change> later = updateIndex(new UpdateIndex(undo.owner(), true));
+        Optional<Change> later = followRemoval(undo.owner());
         return new UndoResult(outcome.removed(), later.or(outcome::change));
     }
 
@@ -400,9 +406,15 @@ public final class StoreWriter implements AutoCloseable {
             Locks.deletion(c, remove.owner().shard());
             return new KindRemoval(c, remove, hint).runAndLog();
         });
-        Optional<Change> later = updateIndex(new UpdateIndex(remove.owner(), true));
+        Optional<Change> later = followRemoval(remove.owner());
         writeConnections.transaction(UnusedLocalities::delete);
         return new KindsGone(new KindsRemoved(outcome.removed(), outcome.imports()), later.or(outcome::change));
+    }
+
+    /** Lets the trash and all consumers follow, now that another export may be the newest. */
+    Optional<Change> followRemoval(Owner owner) throws SQLException {
+        Optional<Change> hidden = new SourceTrash(writeConnections, hint).followAll(owner);
+        return updateIndex(new UpdateIndex(owner, true)).or(() -> hidden);
     }
 
     /** Releases the claims of this process on the imports of a deleted account. */

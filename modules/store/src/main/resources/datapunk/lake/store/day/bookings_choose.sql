@@ -3,6 +3,8 @@ with streams as materialized (
     select shard_key, id, kind, feed from editable_stream where shard_key = ? and kind = ?
 ), removed_emails as materialized (
     select public_id(t, id) as email from removed_item where shard_key = (select min(shard_key) from streams) and kind = 'message'
+), marked as materialized (
+    select id from removed_item where shard_key = (select min(shard_key) from streams) and stream in (select id from streams)
 ), versions as materialized (
     select v.*, row_number() over (order by is_complete, stated_at nulls first, is_cancelled, stated, email, payload, t, id) as rank
     from (select s.kind, i.stream, i.t, i.id, i.payload, i.replaced_by, i.stated, a.email, a.reference, a."bookingType" as type,
@@ -12,7 +14,7 @@ with streams as materialized (
                  a."statedAt" collate "C" as stated_at,
                  a.status is not distinct from 'cancelled' and a."cancelledBy" is null as is_cancelled,
                  case s.kind when 'booking' then isfinite(i.t) and a.leg is not null else a.amount is not null end as is_complete,
-                 coalesce(a.email not in (select email from removed_emails), true) as counts
+                 coalesce(a.email not in (select email from removed_emails), true) or i.id not in (select id from marked) as counts
           from streams s
           join stored_item i on i.shard_key = s.shard_key and i.stream = s.id
           left join jsonb_to_record(i.attributes) a(

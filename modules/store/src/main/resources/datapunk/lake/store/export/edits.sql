@@ -21,9 +21,19 @@ with edits as (
         from jsonb_each(jsonb_build_object(
                  'conversation', conversation, 'options', nullif(options, '')::jsonb, 'formats', formats, 'content', content,
                  'carried', carried, 'spared', spared, 'context', context, 'attachments', attachments, 'version', version,
-                 'family', family, 'checksums', checksums, 'copies', copies))
+                 'family', family, 'checksums', checksums, 'copies', copies, 'attached', attached, 'names', names,
+                 'trash', (select min(substr(holder, 7)) from removal_hold h where h.entry = r.entry and h.shard_key = $1
+                           having bool_and(holder like 'trash:%'))))
         where value not in ('null', 'false', '[]')) s
     where shard_key = $1
+    union all
+    -- The export does not say which copy of a photo is the newest, so it names those that have left the trash.
+    select concat('3~', id, mail_millis(t)),
+           json_build_object('type', 'untrashed-item', 'id', id, 'time_ms', nullif(mail_millis(t), '-9223372036854775808'::bigint))
+    from (select id, t from untrashed_item where shard_key = $1
+          union
+          select i.id, i.t from stream s join item i on i.shard_key::bigint = $1 and i.stream = s.id::int
+          where s.shard_key = $1 and s.kind = 'media' and is_in_trash(i.attributes)) u
     union all
     select concat_ws(' ', '4', o.stream, o.start, o.length, o.device),
            json_build_object('type', 'corrected-total', 'kind', s.kind, 'source', s.feed, 'time_ms', o.start,

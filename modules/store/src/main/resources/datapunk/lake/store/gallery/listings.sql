@@ -1,6 +1,5 @@
 -- Looks up the names in the lists of iCloud Photos again if one of some streams ($2) is from there, and returns the rows
 -- whose lists have changed. A name is ambiguous if pictures with different checksums have it. Deleted ones are in no album.
--- The list of hidden photos hides all of them, unless a table already says which one is meant.
 with streams as materialized (
     select id, kind from stream
     where shard_key = $1 and feed = 'icloud.photos'
@@ -14,19 +13,18 @@ with streams as materialized (
     where s.kind = 'memory'
 ), names as materialized (
     select i.attributes ->> 'fileName' as name, array_agg(distinct i.id) as ids,
-           count(distinct coalesce(i.attributes ->> 'fileChecksum', i.t::text)) > 1 as is_ambiguous,
-           bool_or(i.attributes -> 'trashed' is not null) as has_hidden
+           count(distinct coalesce(i.attributes ->> 'fileChecksum', i.t::text)) > 1 as is_ambiguous
     from streams s
     join stored_item i on i.shard_key = $1 and i.stream = s.id
     where s.kind = 'media' and exists (select from entries)
       and i.attributes ->> 'deleted' is distinct from 'yes' and i.attributes ->> 'folder' is distinct from 'Recently Deleted'
     group by 1
 ), wanted as materialized (
-    select distinct on (1, 2) r.id, e.list, case when n.is_ambiguous and e.list <> 'hidden' then name end as ambiguous_name
+    select distinct on (1, 2) r.id, e.list, case when n.is_ambiguous then name end as ambiguous_name
     from entries e
     join names n using (name)
     cross join unnest(n.ids) r(id)
-    where e.list is not null and not (e.list = 'hidden' and n.has_hidden)
+    where e.list <> 'hidden'
 ), changes as materialized (
     select id, list, w.ambiguous_name, w.id is null as is_gone
     from wanted w

@@ -2,7 +2,7 @@
 -- The log has no names of chats, so a message gives its mark that name again.
 with marks as (
     insert into removed_item (shard_key, entry, deleted, id, stream, t, any_time, kind, removed, conversation, options, formats,
-                              content, carried, spared, context, attachments, version, family, checksums, copies)
+                              content, carried, spared, context, attachments, version, family, checksums, copies, attached, names)
     select distinct on (m.id, m.stream, m.t, m.options)
            l.account, l.subject, true, m.id, m.stream, m.t, m.any_time, m.kind, m.removed, m.conversation, m.options, m.formats,
            m.content, m.carried, m.spared,
@@ -11,7 +11,7 @@ with marks as (
                where m.context is not null and m.context -> 'emptied' is null and i.title is not null
                  and (i.shard_key, i.stream, i.t, i.id) = (l.account, m.stream, m.t, m.id)
                limit 1), '{}'),
-           m.attachments, m.version, m.family, m.checksums, m.copies
+           m.attachments, m.version, m.family, m.checksums, m.copies, m.attached is true, coalesce(m.names, '{}')
     from removal_log l, jsonb_populate_recordset(null::removed_item, l.value) m
     where l.account = ? and l.kind = 'item' and l.subject = any (?) and l.pending and jsonb_typeof(l.value) = 'array'
     on conflict (shard_key, id, stream, t, options) do update set entry = excluded.entry, deleted = true

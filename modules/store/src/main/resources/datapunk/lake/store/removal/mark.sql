@@ -1,7 +1,7 @@
 -- Marks each of some items of a stream once for each set of options among the readings that have it.
 -- A photo file, an XMP sidecar and an Immich asset stay the same when their time is read or set differently.
 insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted, options, formats, content, context, version,
-                          family, checksums)
+                          family, checksums, attached)
 select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.entry, s.kind, a.deleted,
        coalesce(g.options, ''), coalesce(g.formats, '{}'), g.content,
        (select case when a.shares_context then jsonb_build_object('parent', i.parent, 'title', coalesce(i.title, ''), 'samples', '[]'::jsonb)
@@ -15,8 +15,9 @@ select s.shard_key, a.id, s.id, a.t, s.feed in ('media', 'xmp', 'immich'), a.ent
           and i.shard_key = s.shard_key and i.stream = s.id and i.t = a.t and i.id = a.id
         order by i.replaced_by is not null
         limit 1),
-       h.family, coalesce(h.checksums, '{}')
-from (select id, mail_time(millis) as t, entry, ?::boolean as deleted, string_to_array(readings, ',')::uuid[] as readings,
+       h.family, coalesce(h.checksums, '{}'), a.attached
+from (select id, mail_time(millis) as t, entry, ?::boolean as deleted, ?::boolean as attached,
+             string_to_array(readings, ',')::uuid[] as readings,
              id = any (?::uuid[]) as shares_context
       from unnest(?::uuid[], ?::bigint[], ?::text[], ?::text[]) u(id, millis, entry, readings)
       offset 0) a
@@ -41,4 +42,4 @@ cross join lateral (
 ) h
 on conflict (shard_key, id, stream, t, options) do update
 set entry = excluded.entry, deleted = excluded.deleted, removed = excluded.removed, spared = '{}',
-    family = excluded.family, checksums = excluded.checksums
+    family = excluded.family, checksums = excluded.checksums, attached = excluded.attached

@@ -1,1 +1,1 @@
-update removed_item set copies = true where shard_key = ? and entry = ? and kind = 'document'
+update removed_item set copies = true where shard_key = ? and entry = any (?) and kind = 'document' and not attached

@@ -119,8 +119,8 @@ public final class KindRoutes {
     private void remove(RoutingContext ctx, Optional<UUID> id) {
         Set<SelectableKind> kinds = parse(List.of(Params.path(ctx, "kind")));
         var owner = Caller.of(ctx).owner();
-        boolean attachments = new Params(ctx.queryParams()).flag("attachments", false);
         boolean isChats = kinds.contains(ObservationKind.CHAT);
+        boolean attachments = new Params(ctx.queryParams()).flag("attachments", isChats);
         if (attachments && !isChats) {
             throw Params.malformed("attachments", "applies only to chats.");
         }

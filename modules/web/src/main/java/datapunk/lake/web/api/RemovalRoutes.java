@@ -7,9 +7,9 @@ import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.removal.RemovalApi;
-import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Selection;
 import datapunk.lake.bus.store.removal.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.request.BodyFields;
 import datapunk.lake.web.request.JsonBody;
@@ -40,6 +40,18 @@ public record RemovalRoutes(Bus bus) {
                 .handler(JsonBody.receiver())
                 .handler(ctx -> send(ctx, bus.ask(RemovalApi.RESTORE, selection(ctx, FIELDS))));
         router.post("/api/items/delete").handler(JsonBody.receiver()).handler(this::delete);
+        router.post("/api/items/trash/restore").handler(JsonBody.receiver()).handler(this::restoreTrash);
+    }
+
+    private void restoreTrash(RoutingContext ctx) {
+        ObservationKind kind = ObservationKind.of(
+                        BodyFields.read(ctx).allow("kind").require("kind", String.class))
+                .orElseThrow(() -> malformed("kind must be the kind of a hidden item, such as message or media."));
+        send(
+                ctx,
+                bus.ask(
+                        RemovalApi.RESTORE_TRASH,
+                        new RemovalApi.RestoreTrash(Caller.of(ctx).owner(), kind)));
     }
 
     private void hide(RoutingContext ctx) {
@@ -54,7 +66,7 @@ public record RemovalRoutes(Bus bus) {
                 .refuseNull()
                 .explain((field, expected) -> BodyFields.describe(field + " must be " + expected + "."));
         boolean dryRun = body.find("dryRun", Boolean.class).orElse(false);
-        boolean attachments = body.find("attachments", Boolean.class).orElse(false);
+        boolean attachments = body.find("attachments", Boolean.class).orElse(true);
         OriginalsPolicy originals = readOriginals(body);
         var account = new MediaApi.Account(selection.owner());
         send(
@@ -114,7 +126,7 @@ public record RemovalRoutes(Bus bus) {
         Responses.reply(ctx, bus.ask(RemovalApi.LIST, request).map(RecordJson::write));
     }
 
-    private void send(RoutingContext ctx, Future<Outcome> outcome) {
+    private void send(RoutingContext ctx, Future<? extends Record> outcome) {
         outcome.compose(done -> GenerationHeader.writeLatest(
                                 ctx, bus, Caller.of(ctx).owner())
                         .compose(_ -> ctx.json(RecordJson.write(done))))

@@ -20,8 +20,18 @@ import java.util.function.Function;
 /** Reads the body of a request that creates a selection. */
 final class SelectionRequestParser {
     private static final int MAX_IDS = 10_000;
-    private static final List<String> FIELDS =
-            List.of("search", "person", "ids", "except", "exceptKinds", "partial", "shared", "zone");
+    private static final List<String> FIELDS = List.of(
+            "search",
+            "person",
+            "ids",
+            "except",
+            "exceptKinds",
+            "partial",
+            "shared",
+            "aliases",
+            "mentions",
+            "firstName",
+            "zone");
     private static final List<String> SEARCH_FIELDS =
             List.of("q", "mode", "parse", "from", "to", "kind", "person", "place", "like", "zone");
 
@@ -51,6 +61,16 @@ final class SelectionRequestParser {
         if (search.isEmpty() && person.isEmpty() && ids.isEmpty()) {
             throw BodyFields.malformed("Say what to select with search, person or ids.");
         }
+        List<String> aliases = readList(
+                body,
+                "aliases",
+                "the ID of a person",
+                text -> PersonId.parse(text).map(PersonId::text));
+        boolean mentions = body.find("mentions", Boolean.class).orElse(false);
+        boolean firstName = body.find("firstName", Boolean.class).orElse(false);
+        if (person.isEmpty() && (mentions || firstName || !aliases.isEmpty())) {
+            throw BodyFields.malformed("aliases, mentions and firstName need person.");
+        }
         var limits = new MatchApi.Limits(
                 readList(body, "except", "the ID of a search result", ItemId::parse),
                 Set.copyOf(readList(body, "exceptKinds", "the kind of a search result", ObservationKind::of)),
@@ -59,7 +79,7 @@ final class SelectionRequestParser {
         return new MatchApi.FindItems(
                 owner,
                 search,
-                person,
+                person.map(name -> new MatchApi.PersonChoice(name, aliases, mentions, firstName)),
                 ids,
                 limits,
                 search.map(SearchRequest::zone).orElse(ZoneId.of(zone)));

@@ -17,6 +17,7 @@ import datapunk.lake.web.request.JsonBody;
 import datapunk.lake.web.request.Params;
 import datapunk.lake.web.response.Responses;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -48,19 +49,21 @@ public record SelectionRoutes(Bus bus) {
 
     private void create(RoutingContext ctx) {
         MatchApi.FindItems request = SelectionRequestParser.parse(Caller.of(ctx).owner(), BodyFields.read(ctx));
-        send(
+        Responses.reply(
                 ctx,
                 201,
                 findItems(ctx, request, System.nanoTime() + INDEX_WAIT.toNanos())
-                        .compose(found -> bus.ask(
-                                SelectionApi.CREATE,
-                                new SelectionApi.Create(
-                                        request.owner(),
-                                        request.zone(),
-                                        found.items(),
-                                        found.preview(),
-                                        request.person().isPresent(),
-                                        found.aliases()))));
+                        .compose(found -> store(request, found)));
+    }
+
+    private Future<JsonObject> store(MatchApi.FindItems request, MatchApi.FoundItems found) {
+        var selection = new SelectionApi.Create(
+                request.owner(), request.zone(), found.items(), found.preview(), found.spared(), found.person());
+        return bus.ask(SelectionApi.CREATE, selection).map(created -> {
+            JsonObject json = RecordJson.write(created);
+            found.offers().ifPresent(offers -> json.put("offers", RecordJson.write(offers)));
+            return json;
+        });
     }
 
     /** An incomplete selection allows no action, so it is worth waiting for the index and for pending texts. */
@@ -86,7 +89,7 @@ public record SelectionRoutes(Bus bus) {
 
     private void start(RoutingContext ctx, Action action) {
         BodyFields.readOptional(ctx).allow();
-        var request = new SelectionApi.Start(readTarget(ctx), action, OriginalsPolicy.AUTO, false);
+        var request = new SelectionApi.Start(readTarget(ctx), action, OriginalsPolicy.AUTO, true);
         send(ctx, 202, bus.ask(SelectionApi.START, request));
     }
 
@@ -96,7 +99,7 @@ public record SelectionRoutes(Bus bus) {
                 readTarget(ctx),
                 Action.DELETE,
                 RemovalRoutes.readOriginals(body),
-                body.find("attachments", Boolean.class).orElse(false));
+                body.find("attachments", Boolean.class).orElse(true));
         send(
                 ctx,
                 202,

@@ -90,6 +90,7 @@ class AuditRulesTest {
             POST /api/selections/{id}/restore
             POST /api/selections/{id}/stop
             POST /api/items/restore
+            POST /api/items/trash/restore
             POST /api/geofences
             PATCH /api/geofences/{id}
             PATCH /api/live/devices/{id}

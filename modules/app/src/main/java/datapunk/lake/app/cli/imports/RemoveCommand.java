@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.AttachmentsOption;
 import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
@@ -16,7 +17,6 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Removes one kind of data from one import, or from all. */
@@ -47,12 +47,13 @@ public final class RemoveCommand implements Callable<Integer> {
     @Mixin
     private DeletionGuard guard = new DeletionGuard();
 
-    @Option(names = "--attachments", description = "With chats: also remove their pictures and files.")
-    private boolean attachments;
+    @Mixin
+    private AttachmentsOption files = new AttachmentsOption();
 
     @Override
     public Integer call() {
         Terminal out = options.terminal();
+        boolean attachments = kind.equals("chats") && files.isWanted();
         try (var lake = options.requireRunning()) {
             Optional<String> importId = Optional.ofNullable(id).map(text -> ImportIds.find(lake, text));
             String from =
@@ -69,7 +70,8 @@ public final class RemoveCommand implements Callable<Integer> {
                 System.out.println(done.encode());
             }
             out.say(TextFormat.number(done.getLong("removed"), "record") + " removed.");
-            AttachmentsText.describe(done, "Also removed", "To remove them, repeat the command with --attachments.")
+            AttachmentsText.describeRemoved(done).ifPresent(out::say);
+            AttachmentsText.describeKept(done, "To remove them, repeat the command without --no-attachments.")
                     .forEach(out::say);
             for (Object one : done.getJsonArray("imports")) {
                 out.say("To restore the data of import " + ImportIds.abbreviated(one.toString()) + ": "

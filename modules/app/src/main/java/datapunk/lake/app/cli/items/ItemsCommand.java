@@ -1,10 +1,12 @@
 package datapunk.lake.app.cli.items;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.AttachmentsOption;
 import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.OriginalsOptions;
 import datapunk.lake.app.client.ItemClient;
+import datapunk.lake.app.output.TextFormat;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -59,24 +61,33 @@ public final class ItemsCommand implements Callable<Integer> {
         return run(options, client -> client.restore(ids), ItemsText::restored);
     }
 
+    @Command(name = "untrash", description = "Show all items of a kind that their sources have in the trash.")
+    int untrash(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "KIND", description = "message, media, note, chat or document.") String kind) {
+        return run(
+                options,
+                client -> client.restoreTrash(kind),
+                done -> List.of("Restored: " + TextFormat.number(done.getInteger("restored"), "item") + "."));
+    }
+
     @Command(name = "delete", description = "Permanently delete items. Later imports skip them.")
     int delete(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids,
             @ArgGroup @Nullable OriginalsOptions originals,
-            @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
-                    boolean attachments,
+            @Mixin AttachmentsOption attachments,
             @Mixin DeletionGuard guard) {
         String policy = OriginalsOptions.toPolicy(originals);
         return run(
                 options,
                 client -> {
                     guard.confirm(options, () -> {
-                        JsonObject preview = client.delete(ids, policy, attachments, true);
+                        JsonObject preview = client.delete(ids, policy, attachments.isWanted(), true);
                         ItemsText.deleted(preview, false).forEach(options.terminal()::say);
                         return preview;
                     });
-                    return client.delete(ids, policy, attachments, false);
+                    return client.delete(ids, policy, attachments.isWanted(), false);
                 },
                 done -> ItemsText.deleted(done, true));
     }

@@ -20,13 +20,19 @@ final class ItemsText {
     static List<String> list(JsonObject page, int offset) {
         List<String> lines = new ArrayList<>(objects(page, "items")
                 .map(item -> item.getString("id")
-                        + (item.getBoolean("deleted") ? "  deleted  " : "  hidden   ")
+                        + (item.getBoolean("deleted")
+                                ? "  deleted  "
+                                : item.getBoolean("trashed") ? "  trashed  " : "  hidden   ")
                         + describe(item))
                 .toList());
         long next = (long) offset + lines.size();
         if (next < page.getLong("total")) {
             lines.add("More: " + CommandName.with("items list --offset " + next));
         }
+        page.getJsonObject("trash")
+                .forEach(kind -> lines.add("To show all " + kind.getValue() + " of the kind " + kind.getKey()
+                        + " that their sources have in the trash: "
+                        + CommandName.with("items untrash " + kind.getKey())));
         return page.getLong("total") == 0 ? List.of("No items are hidden or deleted.") : lines;
     }
 
@@ -34,6 +40,7 @@ final class ItemsText {
         List<String> lines = new ArrayList<>(objects(reply, "items")
                 .map(item -> (item.getBoolean("deleted") ? "Already deleted: " : "Hidden: ") + describe(item))
                 .toList());
+        describeAlong(reply, "Also hidden").forEach(lines::add);
         describeCopies(reply, "Also hidden").forEach(lines::add);
         lines.add("To undo: " + CommandName.with("items restore ID"));
         return lines;
@@ -52,12 +59,19 @@ final class ItemsText {
         Stream<String> files = objects(reply, "files")
                 .map(file -> TextFormat.printable(file.getString("name")) + ": " + action(file, done));
         List<String> attachments = done
-                ? AttachmentsText.describe(reply, "Also deleted", adviseOnKept(reply))
-                : AttachmentsText.describe(reply, "Will also be deleted", "To delete them too, add --attachments.");
-        Stream<String> copies = describeCopies(reply, done ? "Also deleted" : "Will also be deleted");
-        return Stream.of(items, copies, attachments.stream(), files)
+                ? AttachmentsText.describeKept(reply, adviseOnKept(reply))
+                : AttachmentsText.describeKept(reply, "To delete them too, leave out --no-attachments.");
+        String also = done ? "Also deleted" : "Will also be deleted";
+        return Stream.of(items, describeAlong(reply, also), describeCopies(reply, also), attachments.stream(), files)
                 .flatMap(lines -> lines)
                 .toList();
+    }
+
+    /** Counts the attachments, bookings and other items that go with the named ones. */
+    private static Stream<String> describeAlong(JsonObject reply, String removal) {
+        return reply.getJsonObject("along").stream()
+                .map(kind -> removal + ": " + TextFormat.number(((Number) kind.getValue()).longValue(), "item")
+                        + " of the kind " + kind.getKey() + ".");
     }
 
     private static Stream<String> describeCopies(JsonObject reply, String removal) {
@@ -76,7 +90,7 @@ final class ItemsText {
     private static String adviseOnKept(JsonObject reply) {
         JsonArray kept = reply.getJsonObject("attachments", JsonObject.of()).getJsonArray("keptIds", JsonArray.of());
         return objects(reply, "items").allMatch(item -> item.getBoolean("conversation", false))
-                ? "To delete them, repeat the command with --attachments."
+                ? "To delete them, repeat the command without --no-attachments."
                 : "To delete them: "
                         + CommandName.with("items delete -- "
                                 + kept.stream().map(String::valueOf).collect(Collectors.joining(" ")));

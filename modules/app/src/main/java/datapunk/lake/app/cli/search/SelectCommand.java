@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.search;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.AttachmentsOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.DeletionGuard;
 import datapunk.lake.app.cli.options.GlobalOptions;
@@ -68,6 +69,24 @@ public final class SelectCommand implements Callable<Integer> {
         }
     }
 
+    /** What is selected with a person. */
+    static final class Additions {
+        @Option(names = "--alias", paramLabel = "ID", description = "Also select a name that the preview offers.")
+        List<String> aliases = new ArrayList<>();
+
+        @Option(names = "--mentions", description = "Also select the records that only mention the name.")
+        boolean mentions;
+
+        @Option(names = "--first-name", description = "Also select those that mention only the first name.")
+        boolean firstName;
+
+        JsonObject addTo(JsonObject request) {
+            return request.put("aliases", new JsonArray(aliases))
+                    .put("mentions", mentions)
+                    .put("firstName", firstName);
+        }
+    }
+
     @Override
     public Integer call() {
         return list(shared);
@@ -109,7 +128,9 @@ public final class SelectCommand implements Callable<Integer> {
         return run(options, client -> client.create(request), SelectionText::describe);
     }
 
-    @Command(name = "person", description = "Select a person's emails, chats, calls, appointments, photos and cards.")
+    @Command(
+            name = "person",
+            description = "Select a person's emails, chats, calls, appointments, photos and cards, hidden ones too.")
     int person(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "PERSON", description = "A name, an address, a number or an ID.") String person,
@@ -117,8 +138,10 @@ public final class SelectCommand implements Callable<Integer> {
             @Option(
                             names = "--keep-shared",
                             description = "Leave out emails, appointments and photos with other people.")
-                    boolean keepsShared) {
-        JsonObject request = exclusions.toRequest().put("person", person).put("shared", !keepsShared);
+                    boolean keepsShared,
+            @Mixin Additions additions) {
+        JsonObject request =
+                additions.addTo(exclusions.toRequest()).put("person", person).put("shared", !keepsShared);
         return run(options, client -> client.create(request), SelectionText::describe);
     }
 
@@ -147,10 +170,10 @@ public final class SelectCommand implements Callable<Integer> {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = ID) String id,
             @ArgGroup @Nullable OriginalsOptions originals,
-            @Option(names = "--attachments", description = "Also delete the pictures and files of chat messages.")
-                    boolean attachments,
+            @Mixin AttachmentsOption files,
             @Mixin DeletionGuard guard) {
         String policy = OriginalsOptions.toPolicy(originals);
+        boolean attachments = files.isWanted();
         var choices = JsonObject.of("originals", policy, "attachments", attachments);
         return run(
                 options,

@@ -18,7 +18,13 @@ final class SelectionText {
             Map.entry("partial", "with only some of the words, or a similar spelling"),
             Map.entry("meaning", "similar in meaning"),
             Map.entry("shared", "with other people too (to leave them out, add --keep-shared)"),
-            Map.entry("notices", "notices of chats that would have nothing else left"));
+            Map.entry("notices", "notices of chats that would have nothing else left"),
+            Map.entry("mentions", "that only mention the name"),
+            Map.entry("firstName", "that only mention the first name"),
+            Map.entry("attachments", "attachments, which go with their messages and notes"),
+            Map.entry("bookings", "bookings and orders, which go with their emails"),
+            Map.entry("copies", "identical documents, and records of the same event from other sources"),
+            Map.entry("hidden", "already hidden"));
 
     private static final List<Map.Entry<String, String>> STAYS = List.of(
             Map.entry("partial", "results with only some of the words, or a similar spelling (add --partial)"),
@@ -26,8 +32,9 @@ final class SelectionText {
             Map.entry("derived", "places, trips and notes of the timeline, which only edits change"),
             Map.entry("shared", "records with other people too"),
             Map.entry("messages", "other messages in the same conversations"),
-            Map.entry("mentions", "other records that mention the name"),
-            Map.entry("hidden", "hidden items, which are not searched for this person"));
+            Map.entry("mentions", "other records that mention the name (add --mentions)"),
+            Map.entry("firstName", "other records that mention only the first name (add --first-name)"),
+            Map.entry("attachments", "attachments that other items use or that may come from elsewhere"));
 
     private SelectionText() {}
 
@@ -35,7 +42,10 @@ final class SelectionText {
         List<String> lines = reply.getJsonArray("selections").stream()
                 .map(JsonObject.class::cast)
                 .map(selection -> selection.getString("id") + "  "
-                        + selection.getString("updated").substring(0, 10) + "  " + describeProgress(selection))
+                        + selection.getString("updated").substring(0, 10) + "  " + describeProgress(selection)
+                        + (selection.containsKey("name")
+                                ? "  " + TextFormat.printable(selection.getString("name"))
+                                : ""))
                 .toList();
         return lines.isEmpty()
                 ? List.of("No selection has had an action. To make one: " + CommandName.with("select --help"))
@@ -63,7 +73,7 @@ final class SelectionText {
             lines.add("Also deleted: " + TextFormat.number(links, "link") + " that you made to this person.");
         }
         if (selection.getJsonObject("includes").containsKey("attachments") && !attachments) {
-            lines.add("To delete the attachments too, add --attachments.");
+            lines.add("The attachments stay, because of --no-attachments.");
         }
         lines.addAll(describeFiles(
                 selection,
@@ -120,18 +130,24 @@ final class SelectionText {
                         .map(kind -> Map.entry(kind, kind))
                         .toList());
         addCounts(lines, "Among them:", selection.getJsonObject("includes"), INCLUDES);
-        int attachments = selection.getJsonObject("includes").getInteger("attachments", 0);
-        if (attachments > 0) {
-            lines.add("The messages have " + TextFormat.number(attachments, "attachment")
-                    + ", which hiding leaves visible.");
-        }
         addCounts(lines, "Not selected:", selection.getJsonObject("stays"), STAYS);
+        lines.addAll(describeAliases(selection));
         if (selection.getBoolean("indexing")) {
             lines.add(
                     "Indexing was not finished, so items may be missing. Select them again before you hide, delete or export"
                             + " them. See: " + CommandName.with("search --status"));
         }
         return lines;
+    }
+
+    private static List<String> describeAliases(JsonObject selection) {
+        return selection.getJsonObject("offers", JsonObject.of()).getJsonArray("aliases", JsonArray.of()).stream()
+                .map(JsonObject.class::cast)
+                .filter(alias -> !alias.getBoolean("included"))
+                .map(alias -> TextFormat.printable("May be the same person: " + alias.getString("name") + ", with "
+                        + TextFormat.number(alias.getInteger("items"), "more item") + " (add --alias \""
+                        + alias.getString("id") + "\")"))
+                .toList();
     }
 
     private static void addCounts(

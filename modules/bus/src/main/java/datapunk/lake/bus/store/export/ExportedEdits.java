@@ -22,13 +22,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The edits of an export, for an account that imports them. */
+/**
+ * The edits of an export, for an account that imports them.
+ *
+ * @param untrashed the items that are shown although their source has them in its trash
+ */
 public record ExportedEdits(
         Owner owner,
         List<LiveSource> devices,
         List<MadeCorrection> corrections,
         List<Mark> marks,
-        List<CorrectedTotal> totals)
+        List<CorrectedTotal> totals,
+        List<ItemId> untrashed)
         implements BusMessage {
     /** A live device, which may be somebody else's. */
     public record LiveSource(String id, String name, boolean own) {}
@@ -66,6 +71,7 @@ public record ExportedEdits(
         List<MadeCorrection> corrections = new ArrayList<>();
         List<Mark> marks = new ArrayList<>();
         List<CorrectedTotal> totals = new ArrayList<>();
+        List<ItemId> untrashed = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 var json = new JsonObject(lines.get(i));
@@ -77,6 +83,7 @@ public record ExportedEdits(
                     case "corrected-total" -> totals.add(parseTotal(json));
                     case "hidden-item" -> marks.add(mark(json, false));
                     case "deleted-item" -> marks.add(mark(json, true));
+                    case "untrashed-item" -> untrashed.add(readItem(json));
                     default -> throw new IllegalArgumentException("type");
                 }
             } catch (DecodeException | FaultException | IllegalArgumentException | DateTimeException _) {
@@ -87,7 +94,12 @@ public record ExportedEdits(
             }
         }
         return new ExportedEdits(
-                owner, List.copyOf(devices), List.copyOf(corrections), List.copyOf(marks), List.copyOf(totals));
+                owner,
+                List.copyOf(devices),
+                List.copyOf(corrections),
+                List.copyOf(marks),
+                List.copyOf(totals),
+                List.copyOf(untrashed));
     }
 
     private static MadeCorrection correction(JsonObject json) {
@@ -106,7 +118,8 @@ public record ExportedEdits(
                 UUID.fromString(text(json, "id")), made(json), correction, CleanJson.of(value.encode()));
     }
 
-    private static Mark mark(JsonObject json, boolean deleted) {
+    /** Reads the ID of an item with its stored time, which is {@code Long.MIN_VALUE} if it has none. */
+    private static ItemId readItem(JsonObject json) {
         UUID id = UUID.fromString(text(json, "id"));
         long time = json.getValue("time_ms") == null
                 ? Long.MIN_VALUE
@@ -114,11 +127,16 @@ public record ExportedEdits(
         if (time != Long.MIN_VALUE && !new ItemId(time, id).hasTime()) {
             throw new IllegalArgumentException("time_ms");
         }
+        return new ItemId(time, id);
+    }
+
+    private static Mark mark(JsonObject json, boolean deleted) {
+        ItemId item = readItem(json);
         return new Mark(
-                id,
+                item.item(),
                 ObservationKind.of(text(json, "kind")).orElseThrow(IllegalArgumentException::new),
                 field(json, "stream", Integer.class),
-                time,
+                item.time(),
                 field(json, "any_time", Boolean.class),
                 ItemId.parse(text(json, "entry")).orElseThrow(IllegalArgumentException::new),
                 deleted,

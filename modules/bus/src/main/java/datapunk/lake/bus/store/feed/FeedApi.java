@@ -38,6 +38,9 @@ public final class FeedApi {
     /** Returns items by key. Keys that no longer exist are left out. */
     public static final Call<ReadItems, Items> ITEMS = new Call<>("store.feed.items", DEADLINE);
 
+    /** Returns the next hidden items that may name people, without their bodies. The last page is empty. */
+    public static final Call<ReadHidden, Items> HIDDEN = new Call<>("store.feed.hidden", DEADLINE);
+
     /** Returns where the user was, according to all stays and moves. */
     public static final Call<ReadTrack, Track> TRACK = new Call<>("store.feed.track", DEADLINE);
 
@@ -172,6 +175,9 @@ public final class FeedApi {
 
     /** Requests items. If a user is waiting for them, imports are throttled and {@link FeedItem#userCell} is set. */
     public record ReadItems(Owner owner, List<ItemKey> keys, boolean interactive) implements BusMessage {}
+
+    /** Requests the hidden items after one. */
+    public record ReadHidden(Owner owner, Optional<ItemKey> after) implements BusMessage {}
 
     /** A few megabytes of items at most. {@code read} is how many of the requested keys they cover. */
     public record Items(List<FeedItem> items, int read) implements BusMessage {}

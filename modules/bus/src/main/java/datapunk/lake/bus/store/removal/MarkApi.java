@@ -30,13 +30,16 @@ public final class MarkApi {
     /** Gives marks the IDs and times that their items have now. Repeating it has no effect. */
     public static final Call<Transfer, Done> TRANSFER = new Call<>("store.marks.transfer", DEADLINE);
 
-    /** Removes the attachments of deleted messages and removed chats from an import that has stored all its files. */
+    /**
+     * Ends an import that has stored all its files. It removes the attachments of removed messages and chats, and hides
+     * what the sources have in their trash.
+     */
     public static final Call<ImportEnd, Done> FINISH = new Call<>("store.marks.finish", DEADLINE);
 
     private MarkApi() {}
 
-    /** Names an import. */
-    public record ImportEnd(Owner owner, UUID id) implements BusMessage {}
+    /** Names an import, and says whether deletions have ever taken attachments along. */
+    public record ImportEnd(Owner owner, UUID id, boolean tookAttachments) implements BusMessage {}
 
     /** Names an account. */
     public record Account(Owner owner) implements BusMessage {}

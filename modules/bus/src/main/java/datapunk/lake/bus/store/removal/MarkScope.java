@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.removal;
 
 import datapunk.lake.model.CleanJson;
+import datapunk.lake.model.ObservationKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.UUID;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The columns of an exported mark that say how its item was read.
  *
- * @param json an object with the names of these columns of {@code removed_item}; a missing one has its default
+ * @param json an object with the names of these columns of {@code removed_item}; a missing one has its default. {@code trash}
+ *     is the kind of an entry that only the trash of its source has hidden
  */
 public record MarkScope(boolean isConversation, String json) {
     /** Checks and reads the field {@code scope} of a mark. @throws IllegalArgumentException if it is invalid */
@@ -24,12 +26,14 @@ public record MarkScope(boolean isConversation, String json) {
 
     private static boolean isValid(String name, @Nullable Object value) {
         return switch (name) {
-            case "conversation", "carried", "attachments", "copies" -> value instanceof Boolean;
+            case "conversation", "carried", "attachments", "copies", "attached" -> value instanceof Boolean;
             case "options", "version" ->
                 value instanceof JsonObject options && options.encode().length() < 300;
             case "formats" -> value instanceof JsonArray list && list.stream().allMatch(String.class::isInstance);
             case "content", "family" -> isUuid(value);
-            case "spared", "checksums" ->
+            case "trash" ->
+                value instanceof String kind && ObservationKind.of(kind).isPresent();
+            case "spared", "checksums", "names" ->
                 value instanceof JsonArray list && list.stream().allMatch(MarkScope::isUuid);
             case "context" ->
                 value instanceof JsonObject context

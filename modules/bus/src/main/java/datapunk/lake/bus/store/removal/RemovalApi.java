@@ -43,7 +43,10 @@ public final class RemovalApi {
     /** Shows hidden items again, and lets later imports add deleted ones. */
     public static final Call<Selection, Outcome> RESTORE = new Call<>("store.items.restore", DEADLINE);
 
-    /** Lists what is hidden or deleted, the latest first. */
+    /** Shows all entries of a kind that only the trash of their source has hidden. */
+    public static final Call<RestoreTrash, Untrashed> RESTORE_TRASH = new Call<>("store.items.untrash", DEADLINE);
+
+    /** Lists what is hidden or deleted, the latest first, and then the trash of the sources. */
     public static final Call<ListRemoved, RemovedPage> LIST = new Call<>("store.items.removed", DEADLINE);
 
     /** Removes all versions of items that their source has changed or deleted. Later imports can add them. */
@@ -67,6 +70,12 @@ public final class RemovalApi {
     public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun, boolean attachments)
             implements BusMessage {}
 
+    /** Names the kind of entries to take out of the trash. */
+    public record RestoreTrash(Owner owner, ObservationKind kind) implements BusMessage {}
+
+    /** How many entries were in it. */
+    public record Untrashed(int restored) implements BusMessage {}
+
     /** Names entries of the removal log. */
     public record Repeat(Owner owner, List<ItemId> entries) implements BusMessage {}
 
@@ -83,7 +92,8 @@ public final class RemovalApi {
             String title,
             boolean deleted,
             @JsonField(value = "removed", time = true) Instant at,
-            @JsonField("conversation") boolean isConversation) {
+            @JsonField("conversation") boolean isConversation,
+            @JsonField("trashed") boolean isTrashed) {
         /** Formats the ID of the item or the conversation. */
         @JsonField("id")
         String formatId() {
@@ -97,8 +107,17 @@ public final class RemovalApi {
         }
     }
 
-    /** The entries that changed, and the imported files that contain the deleted ones. */
-    public record Outcome(List<Removed> items, List<AffectedFile> files, Attachments attachments, List<Copy> copies)
+    /**
+     * The entries that changed, and the imported files that contain the deleted ones.
+     *
+     * @param along how many other items of each kind go with them, such as attachments and bookings
+     */
+    public record Outcome(
+            List<Removed> items,
+            Map<String, Integer> along,
+            List<AffectedFile> files,
+            Attachments attachments,
+            List<Copy> copies)
             implements BusMessage {}
 
     /**
@@ -124,6 +143,6 @@ public final class RemovalApi {
     /** Names the files of the chats of one import, or of all. Unless it {@code removes} them, they are only counted. */
     public record ChatFiles(Owner owner, Optional<UUID> importId, boolean removes) implements BusMessage {}
 
-    /** A page of the list, and the length of the whole list. */
-    public record RemovedPage(List<Removed> items, long total) implements BusMessage {}
+    /** A page of the list, the length of the whole list, and how many of each kind are in the trash of their source. */
+    public record RemovedPage(List<Removed> items, long total, Map<String, Integer> trash) implements BusMessage {}
 }

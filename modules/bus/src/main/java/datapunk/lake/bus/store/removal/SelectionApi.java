@@ -86,7 +86,7 @@ public final class SelectionApi {
     /**
      * What a selection has and lacks. The maps have no zeros.
      *
-     * @param kinds the number of items of each kind
+     * @param kinds the number of items of each kind that go
      * @param includes how many of them deserve a second look, by the name of the reason
      * @param stays how many related records are not selected, by the name of the reason
      * @param indexing whether the search index lacked changes or texts that could have altered the selection
@@ -97,13 +97,20 @@ public final class SelectionApi {
     /**
      * Requests a selection.
      *
-     * @param isPerson whether it is about a person. It then gets the notices of chats that would have nothing else left,
-     *     and counts the hidden entries, which may also be theirs.
-     * @param aliases those of a person whose links are to be deleted with the items
+     * @param preview of these items alone. The store adds what they take along.
+     * @param person whom it is about. It then gets the notices of chats that would have nothing else left.
      */
     public record Create(
-            Owner owner, ZoneId zone, List<SelectedItem> items, Preview preview, boolean isPerson, List<String> aliases)
+            Owner owner,
+            ZoneId zone,
+            List<SelectedItem> items,
+            Preview preview,
+            Spared spared,
+            Optional<Subject> person)
             implements BusMessage {}
+
+    /** A selected person. The links to {@code aliases} are deleted with the items. */
+    public record Subject(String name, List<String> aliases) {}
 
     /** Names a selection. */
     public record Target(Owner owner, UUID id) implements BusMessage {}
@@ -115,12 +122,15 @@ public final class SelectionApi {
     /**
      * A selection.
      *
+     * @param name that of its person, until something is deleted and it hides nothing
+     * @param total how many items go, with those that the selected ones take along
      * @param done how many items the action has dealt with
      * @param hidden how many items {@link Action#RESTORE} would show again
      * @param missing how many items the lake no longer had when the action reached them
      */
     public record Selection(
             UUID id,
+            @JsonField(omitEmpty = true) String name,
             @JsonField(time = true) Instant updated,
             int total,
             @JsonField(inline = true) Preview preview,

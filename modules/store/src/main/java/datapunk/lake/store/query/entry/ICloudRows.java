@@ -206,24 +206,20 @@ final class ICloudRows {
     }
 
     /** Whether a row hides or deletes a file of this photo, and the owner has kept no copy of it. */
-    boolean isHidden(List<StoredMedia> photo) {
+    boolean isHidden(List<StoredMedia> photo, Predicate<StoredMedia> hides) {
         List<StoredMedia> marked = photo.stream()
                 .filter(file ->
-                        rowsByFile.getOrDefault(file, List.of()).stream().anyMatch(this::hides))
+                        rowsByFile.getOrDefault(file, List.of()).stream().anyMatch(hides))
                 .toList();
         return !marked.isEmpty()
                 && photo.stream().noneMatch(item -> item.isFrom(Photos.IMMICH))
-                && marked.stream().noneMatch(file -> hasKeptCopy(file, photo));
-    }
-
-    private boolean hides(StoredMedia row) {
-        return row.isTrashed() || listsByRow.getOrDefault(id(row), Set.of()).contains(ICloudPhotos.HIDDEN);
+                && marked.stream().noneMatch(file -> hasKeptCopy(file, photo, hides));
     }
 
     /** A kept copy is a duplicate in iCloud with a row of its own, or a file outside of the export. */
-    private boolean hasKeptCopy(StoredMedia file, List<StoredMedia> photo) {
+    private boolean hasKeptCopy(StoredMedia file, List<StoredMedia> photo, Predicate<StoredMedia> hides) {
         List<StoredMedia> own = rowsByFile.getOrDefault(file, List.of());
-        List<StoredMedia> hiding = own.stream().filter(this::hides).toList();
+        List<StoredMedia> hiding = own.stream().filter(hides).toList();
         Set<Name> described =
                 own.stream().flatMap(row -> row.copies().stream()).map(Name::of).collect(Collectors.toSet());
         return own.stream()

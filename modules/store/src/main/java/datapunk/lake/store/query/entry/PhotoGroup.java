@@ -9,7 +9,7 @@ import java.util.UUID;
  *
  * @param items at their stored times. The one whose time counts is first, with the photo's title and corrections
  * @param sharedItems sidecars of which it has only one payload, which is among the items under an ID of its own
- * @param isShown false if its owner had hidden or deleted it, or if it is an XMP sidecar or a row without its file
+ * @param isShown false if it is an XMP sidecar or a row without its file
  */
 record PhotoGroup(List<Told> items, List<ItemId> sharedItems, boolean isShown, Photo.Filing filing) {
     boolean contains(UUID item) {

@@ -31,12 +31,7 @@ final class PhotoGrouping {
     /** The photos of some items. {@code isDeleted} tells whether a stored time is in a deleted period */
     static List<PhotoGroup> group(
             Collection<StoredMedia> items, ICloudRows rows, PhotoEdits edits, LongPredicate isDeleted) {
-        Map<Boolean, List<StoredMedia>> isXmp = items.stream()
-                .filter(item -> !item.isFrom(Photos.ICLOUD))
-                .collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
-        List<List<StoredMedia>> photos = match(isXmp.getOrDefault(false, List.of()));
-        XmpSidecars.attach(isXmp.getOrDefault(true, List.of()), photos);
-        rows.attach(photos);
+        List<List<StoredMedia>> photos = match(items, rows);
         Set<ItemId> seen = new HashSet<>();
         Set<ItemId> shared = photos.stream()
                 .flatMap(List::stream)
@@ -48,7 +43,23 @@ final class PhotoGrouping {
                 .toList();
     }
 
-    private static List<List<StoredMedia>> match(List<StoredMedia> items) {
+    /** Sorts some items into photos. */
+    static List<List<StoredMedia>> match(Collection<StoredMedia> items, ICloudRows rows) {
+        Map<Boolean, List<StoredMedia>> isXmp = items.stream()
+                .filter(item -> !item.isFrom(Photos.ICLOUD))
+                .collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
+        List<List<StoredMedia>> photos = matchFiles(isXmp.getOrDefault(false, List.of()));
+        XmpSidecars.attach(isXmp.getOrDefault(true, List.of()), photos);
+        rows.attach(photos);
+        return photos;
+    }
+
+    /** Whether it is an XMP sidecar or a row without its file. */
+    static boolean isOrphan(List<StoredMedia> photo) {
+        return photo.getFirst().isFrom(Photos.XMP) || photo.getFirst().isFrom(Photos.ICLOUD);
+    }
+
+    private static List<List<StoredMedia>> matchFiles(List<StoredMedia> items) {
         var stored = new IdentityHashMap<MediaItem, StoredMedia>();
         Map<List<?>, UUID> files = localFiles(items);
         for (StoredMedia item : items) {
@@ -127,14 +138,13 @@ final class PhotoGrouping {
                             ? Details.brief(item.name())
                             : told.entry().title()));
         }
-        boolean isOrphan =
-                photo.getFirst().isFrom(Photos.XMP) || photo.getFirst().isFrom(Photos.ICLOUD);
+        boolean isOrphan = isOrphan(photo);
         return new PhotoGroup(
                 isOrphan
                         ? items
                         : edits.apply(ICloudTimes.apply(XmpSidecars.apply(items, isDeleted), isDeleted), isDeleted),
                 sharedItems,
-                !isOrphan && !isTrashed(photo) && !rows.isHidden(photo),
+                !isOrphan,
                 filing(photo, rows.findLists(photo)));
     }
 
@@ -157,23 +167,5 @@ final class PhotoGrouping {
     /** The same as the SQL function {@code is_photo_part} computes. */
     private static UUID payloadId(StoredMedia sidecar) {
         return UUID.nameUUIDFromBytes((sidecar.shown().entry().id() + sidecar.name()).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** A photo stays if the owner has kept a copy elsewhere, or if Google has a second one outside its trash. */
-    private static boolean isTrashed(List<StoredMedia> photo) {
-        Set<String> folders = new HashSet<>();
-        for (StoredMedia item : photo) {
-            if (item.isFrom(Photos.SIDECARS) && !item.isTrashed()) {
-                return false;
-            }
-            if (item.isFrom(Photos.SIDECARS)) {
-                item.locations().forEach(location -> folders.add(location.folder()));
-            }
-        }
-        return photo.stream()
-                .filter(StoredMedia::isFile)
-                .flatMap(file -> file.copies().stream())
-                .allMatch((Copy copy) ->
-                        copy.isTrashed() || folders.contains(copy.location().folder()));
     }
 }

@@ -11,6 +11,7 @@ import datapunk.lake.timeline.entry.PhotoMatcher;
 import io.vertx.sqlclient.Row;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +70,24 @@ public final class Photos {
         return photos.groups();
     }
 
+    /** The items of a period, with their relatives. */
+    static Collection<StoredMedia> loadAround(RowSource source, Period period, EntryMemory budget) {
+        var photos = new Photos(source, period, budget);
+        photos.loadPeriod();
+        return photos.complete();
+    }
+
+    /** Some items without a time, with their relatives. */
+    static Collection<StoredMedia> loadUndated(RowSource source, List<UUID> items, EntryMemory budget) {
+        return startUndated(source, items, budget).complete();
+    }
+
+    private static Photos startUndated(RowSource source, List<UUID> items, EntryMemory budget) {
+        var photos = new Photos(source, new Period(0, 0), budget);
+        source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new)).forEach(photos::add);
+        return photos;
+    }
+
     /** The photos that have any item in a period. */
     public static List<Photo> in(RowSource source, Period period) {
         try (var budget = new EntryMemory()) {
@@ -83,10 +102,7 @@ public final class Photos {
 
     static List<PhotoGroup> groupUndated(RowSource source, List<UUID> items) {
         try (var budget = new EntryMemory()) {
-            var photos = new Photos(source, new Period(0, 0), budget);
-            source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new))
-                    .forEach(photos::add);
-            return photos.groups();
+            return startUndated(source, items, budget).groups();
         }
     }
 
@@ -172,12 +188,16 @@ public final class Photos {
         }
     }
 
-    private List<PhotoGroup> groups() {
+    private Collection<StoredMedia> complete() {
         for (int round = 0; round < ROUNDS; round++) {
             loadRelatives();
         }
         known.clear();
-        edits.loadSentTimes(source, found.values());
+        return found.values();
+    }
+
+    private List<PhotoGroup> groups() {
+        edits.loadSentTimes(source, complete());
         List<Row> deleted =
                 !edits.isEmpty() || found.values().stream().anyMatch(item -> item.isFrom(XMP) || item.isFrom(ICLOUD))
                         ? source.rows("entry_deleted_periods")

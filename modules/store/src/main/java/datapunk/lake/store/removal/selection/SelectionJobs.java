@@ -14,10 +14,9 @@ import datapunk.lake.bus.store.removal.SelectionApi.Target;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.change.TransactionChange;
 import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.removal.ItemHiding;
 import datapunk.lake.store.removal.ItemRemoval;
 import datapunk.lake.store.removal.RemovalVerticle.Writing;
-import datapunk.lake.store.removal.selection.SelectionBatch.Mark;
-import datapunk.lake.store.removal.selection.SelectionBatch.Member;
 import io.vertx.core.Future;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Collectors;
 
 /**
  * Runs the actions on selections. For one event loop.
@@ -85,10 +83,10 @@ final class SelectionJobs {
 
     private Future<Void> advance(Target target, StoredSelection stored) {
         Selection view = stored.view();
-        if (view.done() == view.total()) {
+        if (stored.position() == stored.members()) {
             return finish(target, stored);
         }
-        return read(connection -> new SelectionRows(connection, target).readBatch(view.done(), view.total()))
+        return read(connection -> new SelectionRows(connection, target).readBatch(stored.position(), stored.members()))
                 .compose(batch -> view.action().orElseThrow() == Action.RESTORE
                         ? Future.succeededFuture(Map.<ItemId, List<ItemId>>of())
                         : snapshots.read(target.owner(), snapshot -> batch.findShownEntries(snapshot, stored.zone())))
@@ -105,34 +103,29 @@ final class SelectionJobs {
         if (!rows.lock().isAt(stored)) {
             return Optional.empty();
         }
-        SelectionBatch batch =
-                rows.readBatch(stored.view().done(), stored.view().total());
+        SelectionBatch batch = rows.readBatch(stored.position(), stored.members());
+        Map<ItemId, List<ItemId>> entries = batch.addMarkedEntries(shown);
+        String holder = target.id().toString();
+        boolean isLast = batch.end() == stored.members();
+        int missing = 0;
         switch (stored.view().action().orElseThrow()) {
-            case HIDE -> {
-                int missing = removal.hideBatch(shown);
-                Set<Integer> unmarked =
-                        batch.listPositions(member -> member.mark().isEmpty());
-                Set<Integer> hidden = rows.readBatch(stored.view().done(), batch.end())
-                        .listPositions(member -> member.mark().isPresent()
-                                && (member.isHidden() || unmarked.contains(member.position())));
-                rows.advance(batch, hidden, missing);
-            }
+            case HIDE ->
+                missing = removal.getHiding()
+                        .hold(new ItemHiding.Request(holder, entries, batch.sumWeights(entries), stored.reach()));
             case DELETE -> {
-                int missing =
-                        removal.deleteBatch(batch.addMarkedEntries(shown), stored.originals(), stored.attachments());
-                if (batch.end() == stored.view().total()) {
+                missing = removal.deleteBatch(entries, stored.originals(), stored.reach());
+                if (isLast) {
                     rows.deleteLinks();
                 }
-                rows.advance(batch, Set.of(), missing);
             }
             case RESTORE -> {
-                removal.unmark(batch.listMarks(Member::isHidden).stream()
-                        .filter(mark -> !mark.isDeleted())
-                        .map(Mark::entry)
-                        .collect(Collectors.toSet()));
-                rows.advance(batch, Set.of(), 0);
+                removal.getHiding().release(holder, entries.keySet());
+                if (isLast) {
+                    removal.getHiding().releaseAll(holder);
+                }
             }
         }
+        rows.advance(batch, missing);
         return change.log();
     }
 

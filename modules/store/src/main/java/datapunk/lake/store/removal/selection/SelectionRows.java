@@ -2,6 +2,7 @@ package datapunk.lake.store.removal.selection;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.json.RecordJson;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.bus.store.removal.SelectionApi.Action;
 import datapunk.lake.bus.store.removal.SelectionApi.Preview;
@@ -20,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -58,7 +58,7 @@ final class SelectionRows {
     }
 
     /** Stores the items in the order of time, so that a batch changes few days. */
-    Selection create(SelectionApi.Create asked) throws SQLException {
+    void create(SelectionApi.Create asked) throws SQLException {
         statements.update("expire", shard);
         List<SelectedItem> items = asked.items().stream()
                 .sorted(Comparator.comparingLong(item -> item.id().time()))
@@ -70,23 +70,23 @@ final class SelectionRows {
         Map<String, Integer> includes = new TreeMap<>(asked.preview().includes());
         Map<String, Integer> stays = new TreeMap<>(asked.preview().stays());
         statements
-                .query("conversations", shard, id, items.size(), asked.isPerson())
+                .query("conversations", shard, id, items.size(), asked.person().isPresent())
                 .forEach(row -> {
                     kinds.merge(ObservationKind.CHAT.code(), row.getInt(1), Integer::sum);
                     includes.put("notices", row.getInt(1));
                     stays.put("messages", row.getInt(2));
                     stays.put("conversations", row.getInt(3));
                 });
-        List<UUID> links =
-                statements.queryList("links", UUID.class, shard, asked.aliases().toArray(String[]::new));
+        List<UUID> links = statements.queryList(
+                "links",
+                UUID.class,
+                shard,
+                asked.person().stream()
+                        .flatMap(person -> person.aliases().stream())
+                        .toArray(String[]::new));
         includes.put("links", links.size());
-        if (asked.isPerson()) {
-            stays.put("hidden", (int) statements.queryLong("hidden_entries", shard));
-        }
-        includes.put("attachments", listAttachments().size());
         Stream.of(kinds, includes, stays).forEach(counts -> counts.values().removeIf(count -> count == 0));
         var preview = new Preview(kinds, includes, stays, asked.preview().indexing());
-        int total = kinds.values().stream().mapToInt(count -> count).sum();
         statements.update(
                 "add",
                 shard,
@@ -94,8 +94,30 @@ final class SelectionRows {
                 asked.zone().getId(),
                 RecordJson.write(preview).encode(),
                 statements.uuids(links),
-                total);
+                countItems(preview),
+                asked.person().map(SelectionApi.Subject::name).orElse(""),
+                asked.spared().items().stream().map(ItemId::text).toArray(String[]::new),
+                asked.spared().kinds().stream().map(ObservationKind::code).toArray(String[]::new));
+    }
+
+    /** Stores the preview that has what the members take along. */
+    Selection complete(PreviewTally tally) throws SQLException {
+        Preview preview = tally.toPreview();
+        statements.update(
+                "complete",
+                shard,
+                id,
+                tally.getWeights().keySet().stream()
+                        .mapToInt(position -> position)
+                        .toArray(),
+                tally.getWeights().values().stream().mapToInt(weight -> weight).toArray(),
+                RecordJson.write(preview).encode(),
+                countItems(preview));
         return read().view();
+    }
+
+    private static int countItems(Preview preview) {
+        return preview.kinds().values().stream().mapToInt(count -> count).sum();
     }
 
     private void addItems(int before, List<SelectedItem> items) throws SQLException {
@@ -115,10 +137,6 @@ final class SelectionRows {
         statements.update("links_delete", shard, id);
     }
 
-    List<UUID> listAttachments() throws SQLException {
-        return statements.queryList("attachments", UUID.class, shard, id);
-    }
-
     StoredSelection read() throws SQLException {
         return statements
                 .query("read", shard, id)
@@ -132,8 +150,8 @@ final class SelectionRows {
         return read();
     }
 
-    SelectionBatch readBatch(int after, int total) throws SQLException {
-        int end = Math.min(total, after + SelectionBatch.SIZE);
+    SelectionBatch readBatch(int after, int members) throws SQLException {
+        int end = Math.min(members, after + SelectionBatch.SIZE);
         return new SelectionBatch(
                 statements.query("batch", shard, id, after, end).list(Member::read), end);
     }
@@ -145,7 +163,7 @@ final class SelectionRows {
         if (stored.isRunning()) {
             if (previous == asked.action()
                     && stored.originals() == asked.originals()
-                    && stored.attachments() == asked.attachments()) {
+                    && stored.reach().attachments() == asked.attachments()) {
                 return stored.view();
             }
             if (previous != Action.HIDE || asked.action() != Action.RESTORE) {
@@ -178,20 +196,9 @@ final class SelectionRows {
         return read().view();
     }
 
-    /** Records that a batch is done, and which of its items the selection has hidden now. */
-    void advance(SelectionBatch batch, Set<Integer> hidden, int missing) throws SQLException {
-        Set<Integer> before = batch.listPositions(Member::isHidden);
-        setHidden(true, hidden.stream().filter(position -> !before.contains(position)));
-        setHidden(false, before.stream().filter(position -> !hidden.contains(position)));
-        statements.update("advance", batch.end(), missing, hidden.size() - before.size(), shard, id);
-    }
-
-    private void setHidden(boolean isHidden, Stream<Integer> positions) throws SQLException {
-        statements.update(
-                "hidden_set",
-                isHidden,
-                shard,
-                id,
-                positions.mapToInt(position -> position).toArray());
+    /** Records that a batch is done. */
+    void advance(SelectionBatch batch, int missing) throws SQLException {
+        int done = batch.members().stream().mapToInt(Member::weight).sum();
+        statements.update("advance", batch.end(), done, missing, shard, id);
     }
 }

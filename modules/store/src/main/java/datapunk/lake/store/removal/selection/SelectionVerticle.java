@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.bus.store.removal.SelectionApi.Contents;
+import datapunk.lake.bus.store.removal.SelectionApi.Selection;
 import datapunk.lake.bus.store.removal.SelectionApi.SourceFiles;
 import datapunk.lake.bus.store.removal.SelectionApi.Status;
 import datapunk.lake.bus.store.removal.SelectionApi.Target;
@@ -17,6 +18,9 @@ import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.removal.EntryMarks;
 import datapunk.lake.store.removal.RemovalVerticle.Writing;
+import datapunk.lake.store.removal.expansion.Expansion;
+import datapunk.lake.store.removal.expansion.Expansion.Reach;
+import datapunk.lake.store.removal.expansion.Part;
 import datapunk.lake.store.removal.files.AffectedFiles;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -31,6 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** Answers the calls of {@link SelectionApi}, and resumes the actions that a process has left unfinished. */
 public final class SelectionVerticle extends VerticleBase {
@@ -43,7 +49,8 @@ public final class SelectionVerticle extends VerticleBase {
 
     /** Receives the batches of a selection, each with the items of its entries that are shown. */
     private interface BatchReader {
-        void read(Connection connection, SelectionBatch batch, Map<ItemId, List<ItemId>> shown) throws SQLException;
+        void read(Connection connection, StoredSelection stored, SelectionBatch batch, Map<ItemId, List<ItemId>> shown)
+                throws SQLException;
     }
 
     /** Finds the items of entries through this pool. */
@@ -55,10 +62,7 @@ public final class SelectionVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        bus.answer(SelectionApi.CREATE, asked -> {
-            var target = new Target(asked.owner(), UUID.randomUUID());
-            return jobs.write(connection -> new SelectionRows(connection, target).create(asked));
-        });
+        bus.answer(SelectionApi.CREATE, this::create);
         bus.answer(SelectionApi.READ, target -> read(target).map(StoredSelection::view));
         bus.answer(
                 SelectionApi.LIST,
@@ -82,6 +86,22 @@ public final class SelectionVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
+    /** Nobody knows the ID of the selection until its preview is complete. */
+    private Future<Selection> create(SelectionApi.Create asked) {
+        var target = new Target(asked.owner(), UUID.randomUUID());
+        return jobs.write(connection -> {
+                    var rows = new SelectionRows(connection, target);
+                    rows.create(asked);
+                    return new PreviewTally(rows.read(), asked.items());
+                })
+                .compose(tally -> readBatches(
+                                target,
+                                SelectionBatch::omitPhotos,
+                                (connection, _, batch, shown) -> tally.add(
+                                        connection, asked.owner().shard(), batch, batch.addMarkedEntries(shown)))
+                        .compose(_ -> jobs.write(connection -> new SelectionRows(connection, target).complete(tally))));
+    }
+
     private Future<StoredSelection> read(Target target) {
         return jobs.read(connection -> new SelectionRows(connection, target).read());
     }
@@ -89,9 +109,12 @@ public final class SelectionVerticle extends VerticleBase {
     private Future<SourceFiles> listFiles(Target target) {
         int shard = target.owner().shard();
         Set<UUID> readings = new HashSet<>();
-        return readBatches(target, (connection, batch, shown) -> {
-                    batch.listMarks(_ -> true).forEach(mark -> readings.addAll(mark.readings()));
-                    readings.addAll(new EntryMarks(connection, shard).findReadings(batch.addMarkedEntries(shown)));
+        return readBatches(target, UnaryOperator.identity(), (connection, stored, batch, shown) -> {
+                    batch.listMarks().forEach(mark -> readings.addAll(mark.readings()));
+                    var expansion = Expansion.of(
+                            connection, shard, batch.addMarkedEntries(shown), Reach.of(stored.spared(), true));
+                    readings.addAll(new EntryMarks(connection, shard)
+                            .findReadings(expansion.getClaims().keySet()));
                 })
                 .compose(stored -> jobs.read(connection -> new SourceFiles(new AffectedFiles(connection, shard)
                         .list(readings).stream()
@@ -108,30 +131,44 @@ public final class SelectionVerticle extends VerticleBase {
                 && file.contents().keySet().equals(Set.of(KindGroup.PHOTOS.code()));
     }
 
+    /** An export also has the attachments that other items share, because it takes nothing away. */
     private Future<Contents> listContents(Target target) {
         Set<ObservationKind> kinds = EnumSet.noneOf(ObservationKind.class);
         Set<ItemId> items = new HashSet<>();
+        Set<UUID> files = new HashSet<>();
+        BatchReader reader = (connection, stored, _, shown) -> {
+            var expansion = Expansion.of(connection, target.owner().shard(), shown, Reach.of(stored.spared(), true));
+            BiConsumer<Part, Boolean> add = (part, isAttachment) -> {
+                kinds.add(part.stream().kind());
+                var _ = isAttachment ? files.add(part.id()) : items.add(part.publicId());
+            };
+            expansion
+                    .getClaims()
+                    .forEach((part, claim) -> add.accept(part, claim.role().isAttachment()));
+            expansion.getKeptFiles().stream()
+                    .map(Expansion.KeptFile::file)
+                    .filter(file -> !stored.spared().contains(file.stream().kind(), file.publicId()))
+                    .forEach(file -> add.accept(file, true));
+        };
         return read(target)
                 .map(StoredSelection::requireComplete)
-                .compose(_ -> readBatches(target, (_, batch, shown) -> {
-                    batch.members().forEach(member -> kinds.add(member.item().kind()));
-                    shown.values().forEach(items::addAll);
-                }))
-                .compose(_ -> jobs.read(connection -> new SelectionRows(connection, target).listAttachments()))
-                .map(files -> new Contents(Set.copyOf(kinds), Set.copyOf(items), Set.copyOf(files)));
+                .compose(_ -> readBatches(target, UnaryOperator.identity(), reader))
+                .map(_ -> new Contents(Set.copyOf(kinds), Set.copyOf(items), Set.copyOf(files)));
     }
 
-    private Future<StoredSelection> readBatches(Target target, BatchReader reader) {
+    private Future<StoredSelection> readBatches(
+            Target target, UnaryOperator<SelectionBatch> filter, BatchReader reader) {
         return read(target).compose(stored -> {
-            int total = stored.view().total();
+            int total = stored.members();
             Future<?> last = Future.succeededFuture();
             for (int position = 0; position < total; position += SelectionBatch.SIZE) {
                 int after = position;
                 last = last.compose(_ -> jobs.read(c -> new SelectionRows(c, target).readBatch(after, total)))
+                        .map(filter::apply)
                         .compose(batch -> snapshots
                                 .read(target.owner(), snapshot -> batch.findShownEntries(snapshot, stored.zone()))
                                 .compose(shown -> jobs.read(connection -> {
-                                    reader.read(connection, batch, shown);
+                                    reader.read(connection, stored, batch, shown);
                                     return true;
                                 })));
             }

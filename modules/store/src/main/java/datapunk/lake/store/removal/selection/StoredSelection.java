@@ -1,11 +1,15 @@
 package datapunk.lake.store.removal.selection;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.removal.SelectionApi;
 import datapunk.lake.bus.store.removal.SelectionApi.Action;
 import datapunk.lake.bus.store.removal.SelectionApi.Preview;
 import datapunk.lake.bus.store.removal.SelectionApi.Selection;
 import datapunk.lake.bus.store.removal.SelectionApi.Status;
+import datapunk.lake.bus.store.removal.Spared;
 import datapunk.lake.bus.store.removal.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.removal.expansion.Expansion.Reach;
 import io.vertx.core.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -16,13 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A row of {@code selection}. {@code run} is the number of its latest action. */
-record StoredSelection(Selection view, ZoneId zone, OriginalsPolicy originals, boolean attachments, int run) {
+/** A row of {@code selection}. {@code run} is the number of its latest action, which has dealt with the members up to {@code position}. */
+record StoredSelection(
+        Selection view, ZoneId zone, OriginalsPolicy originals, Reach reach, int run, int position, int members) {
     static StoredSelection read(ResultSet row) throws SQLException {
         var preview = new JsonObject(row.getString("preview"));
         var view = new Selection(
                 row.getObject("id", UUID.class),
+                row.getString("name"),
                 row.getObject("updated", OffsetDateTime.class).toInstant(),
                 row.getInt("total"),
                 new Preview(
@@ -40,8 +47,24 @@ record StoredSelection(Selection view, ZoneId zone, OriginalsPolicy originals, b
                 view,
                 ZoneId.of(row.getString("zone")),
                 parse(OriginalsPolicy.class, row.getString("originals")),
-                row.getBoolean("attachments"),
-                row.getInt("run"));
+                Reach.of(readSpared(row), row.getBoolean("attachments")),
+                row.getInt("run"),
+                row.getInt("position"),
+                row.getInt("members"));
+    }
+
+    private static Spared readSpared(ResultSet row) throws SQLException {
+        return new Spared(
+                Stream.of((String[]) row.getArray("spared_kinds").getArray())
+                        .map(code -> ObservationKind.of(code).orElseThrow())
+                        .collect(Collectors.toSet()),
+                Stream.of((String[]) row.getArray("spared").getArray())
+                        .map(id -> ItemId.parse(id).orElseThrow())
+                        .collect(Collectors.toSet()));
+    }
+
+    Spared spared() {
+        return reach.spared();
     }
 
     /** Keeps a part of the results from being taken for all. What an action has begun can be continued and undone. */
@@ -58,7 +81,7 @@ record StoredSelection(Selection view, ZoneId zone, OriginalsPolicy originals, b
 
     /** Whether the action is still the same, and no other process has advanced it. */
     boolean isAt(StoredSelection earlier) {
-        return isRunning() && run == earlier.run && view.done() == earlier.view.done();
+        return isRunning() && run == earlier.run && position == earlier.position;
     }
 
     private static Map<String, Integer> readCounts(JsonObject preview, String name) {

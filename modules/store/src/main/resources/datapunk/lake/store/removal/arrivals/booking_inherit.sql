@@ -11,6 +11,8 @@ insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, delet
 select distinct on (id, stream, t) shard_key, id, stream, t, false, entry, kind, deleted, removed, uploads, version
 from (select m.shard_key, n.*, m.entry, m.deleted, m.removed, m.uploads, m.is_of_email
       from sent n join marks m on m.kind = 'message' and public_id(m.t, m.id) = n.email
+      -- The user has kept it when the email went.
+      where not exists (select from item_stored(m.shard_key, n.stream::int, n.t, n.id))
       union all
       select m.shard_key, n.*, m.entry, m.deleted, m.removed, m.uploads, m.is_of_email
       from sent n join marks m on not m.is_of_email and m.version ->> 'family' = n.version ->> 'family'

@@ -1,1 +1,1 @@
-update selection set done = ?, missing = missing + ?, hidden = hidden + ?, updated = now() where shard_key = ? and id = ?
+update selection set position = ?, done = done + ?, missing = missing + ?, updated = now() where shard_key = ? and id = ?

@@ -8,7 +8,7 @@ with asked (shard, id, total, with_notices) as (
     join selection_item e on e.selection = a.id and e.shard_key = a.shard and e.kind in ('chat', 'call')
     join stream s on s.shard_key = a.shard and s.kind = e.kind
     cross join lateral (
-        select parent from item i
+        select parent from stored_item i
         where i.shard_key = a.shard and i.stream = s.id and i.t = mail_time(e.millis) and i.id = e.item
         limit 1) i
 ), rest as materialized (
@@ -18,8 +18,8 @@ with asked (shard, id, total, with_notices) as (
           cross join (select distinct parent from messages) c
           join stream s on s.shard_key = a.shard and s.kind in ('chat', 'call')
           cross join lateral (
-              select t, id, attributes -> 'system' is not null as is_system from current_item i
-              where i.shard_key::bigint = a.shard and i.stream = s.id::int and i.parent = c.parent
+              select t, id, attributes -> 'system' is not null as is_system from stored_item i
+              where i.shard_key::bigint = a.shard and i.stream = s.id::int and i.parent = c.parent and i.replaced_by is null
               offset 0) i
           union all
           select parent, millis, item, false, true from messages) m

@@ -2,7 +2,8 @@
 with gone as (
     delete from selection s
     using (select ?::int as shard) a
-    where s.shard_key = a.shard and s.status <> 'running' and s.hidden = 0
+    where s.shard_key = a.shard and s.status <> 'running'
+      and not exists (select from removal_hold h where h.holder = s.id::text and h.shard_key = s.shard_key)
       and (s.updated < now() - interval '7 days'
            or s.id in (select id from selection where shard_key = a.shard and status = 'ready' order by created desc offset 9))
     returning s.shard_key, s.id

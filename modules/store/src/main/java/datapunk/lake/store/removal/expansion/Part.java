@@ -1,4 +1,4 @@
-package datapunk.lake.store.removal;
+package datapunk.lake.store.removal.expansion;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Item;
@@ -10,7 +10,10 @@ import datapunk.lake.store.removal.arrivals.DeletedItems;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -19,9 +22,9 @@ import java.util.UUID;
  * @param time its stored time in UTC milliseconds, or {@code Long.MIN_VALUE}
  * @param span when it happened
  */
-record Part(Stream stream, long time, UUID id, Span span) {
+public record Part(Stream stream, long time, UUID id, Span span) {
     /** Reads the rows of a query: stream, kind, feed, time, ID, start and end. */
-    static List<Part> read(Statements statements, String query, Object... values) throws SQLException {
+    public static List<Part> read(Statements statements, String query, Object... values) throws SQLException {
         List<Part> parts = new ArrayList<>();
         statements.query(query, values).forEach(row -> parts.add(read(row)));
         return parts;
@@ -39,7 +42,7 @@ record Part(Stream stream, long time, UUID id, Span span) {
     }
 
     /** The part that an item will be when it is stored. */
-    static Part of(Item item) {
+    public static Part of(Item item) {
         return new Part(
                 Stream.of(item.feed(), item.kind()),
                 DeletedItems.storedTime(item, item.span().start()),
@@ -48,15 +51,44 @@ record Part(Stream stream, long time, UUID id, Span span) {
     }
 
     /** Its ID with its stored time. */
-    ItemId storedId() {
+    public ItemId storedId() {
         return new ItemId(time, id);
     }
 
-    boolean isMessage() {
+    /** Whether it is a chat message or a call. */
+    public boolean isMessage() {
         return stream.kind().isInConversation();
     }
 
-    int day() {
+    /** Its ID as the API has it. */
+    public ItemId publicId() {
+        return new ItemId(time == Long.MIN_VALUE ? ItemId.NO_TIME : time, id);
+    }
+
+    /** Counts items by the codes of their kinds. */
+    public static Map<String, Integer> countKinds(Collection<Part> parts) {
+        Map<String, Integer> kinds = new TreeMap<>();
+        parts.forEach(part -> kinds.merge(part.stream().kind().code(), 1, Integer::sum));
+        return kinds;
+    }
+
+    /** Lists the IDs of some items, for a statement. */
+    public static UUID[] listIds(List<Part> parts) {
+        return parts.stream().map(Part::id).toArray(UUID[]::new);
+    }
+
+    /** Lists their stored times. */
+    public static long[] listTimes(List<Part> parts) {
+        return parts.stream().mapToLong(Part::time).toArray();
+    }
+
+    /** Lists their streams. */
+    public static long[] listStreams(List<Part> parts) {
+        return parts.stream().mapToLong(part -> part.stream().id()).toArray();
+    }
+
+    /** The day under which it is stored. */
+    public int day() {
         return ItemDays.day(time);
     }
 }

@@ -1,0 +1,1 @@
+select kind, feed from stream where shard_key = ? and id = ?

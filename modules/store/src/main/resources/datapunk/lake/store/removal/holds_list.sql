@@ -1,0 +1,1 @@
+select entry from removal_hold where holder = ? and shard_key = ? order by entry limit ?

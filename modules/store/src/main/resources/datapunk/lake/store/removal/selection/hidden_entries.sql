@@ -1,1 +1,0 @@
-select count(distinct entry) from removed_item where shard_key = ? and not deleted

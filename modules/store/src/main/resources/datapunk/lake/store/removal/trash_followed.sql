@@ -1,0 +1,1 @@
+update import set trash_due = false where shard_key = ? and trash_due

@@ -1,0 +1,1 @@
+delete from removed_item where shard_key = ? and id = any (?) and attached and not deleted
