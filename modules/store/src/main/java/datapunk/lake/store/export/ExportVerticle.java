@@ -41,6 +41,9 @@ public final class ExportVerticle extends VerticleBase {
         bus.answer(ExportApi.READ_RECORDS, asked -> snapshots.read(asked.owner(), snapshot -> read(snapshot, asked)));
         bus.answer(ExportApi.READ_EDITS, asked -> snapshots.read(asked.owner(), snapshot -> edits(snapshot, asked)));
         bus.answer(
+                ExportApi.FIND_RELATED,
+                asked -> threads.read(() -> connections.read(c -> new RelatedItems(c, asked).find())));
+        bus.answer(
                 ExportApi.LIST_UPLOADS,
                 asked -> threads.read(() -> new ExportApi.UploadedFiles(
                         connections.read(c -> KeptUploads.list(c, asked.owner().shard())))));

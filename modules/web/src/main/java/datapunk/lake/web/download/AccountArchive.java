@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Writes an account or a period as a ZIP file; see {@code docs/using/export.md}. Blocks; for one virtual thread. */
@@ -46,27 +47,27 @@ final class AccountArchive {
 
     /** Writes it, with the originals in this store if there is one. Edits come first, so an import obeys them. */
     void write(Optional<OriginalStore> store) throws IOException {
-        var source = new RecordSource(bus, progress, period, _ -> true);
+        Optional<RelatedRecords> related = period.always()
+                ? Optional.empty()
+                : Optional.of(new RelatedRecords(
+                        bus, progress, new ExportApi.FindRelated(owner, Optional.of(period), List.of())));
+        var source = new RecordSource(
+                bus,
+                progress,
+                period,
+                record -> related.isEmpty() || related.get().admit(record));
         progress.expect(source.count(_ -> true), 0);
         Optional<Predicate<ItemId>> inPeriod =
-                period.always() ? Optional.empty() : Optional.of(id -> id.hasTime() && period.contains(id.time()));
+                related.map(found -> id -> found.includes(id, id.hasTime() && period.contains(id.time())));
         Optional<ArchiveOriginals> originals =
                 store.map(found -> new ArchiveOriginals(bus, progress, zip, found, inPeriod));
         if (originals.isPresent()) {
             originals.get().count();
         }
-        // Edits, zones and geofences would reveal other times, and without the edits an import would show hidden items.
-        if (period.always()) {
-            writeEdits();
-            writePrivacyZones(); // before the records, so that a truncated export protects what it has
-            writeGeofences();
-        }
-        for (RecordShape shape : RecordShape.values()) {
-            writeRecords(
-                    shape.code(), source, shape, period.always() ? ExportApi.Versions.ALL : ExportApi.Versions.SHOWN);
-        }
-        if (period.always()) {
-            writeRecords("items-hidden", source, RecordShape.ITEMS, ExportApi.Versions.HIDDEN);
+        if (related.isPresent()) {
+            writePeriod(source, related.get());
+        } else {
+            writeAccount(source);
         }
         for (LifePart part : TIMELINE) {
             // A place has the totals of all time.
@@ -80,7 +81,30 @@ final class AccountArchive {
         zip.finish();
     }
 
-    private void writeRecords(String name, RecordSource source, RecordShape shape, ExportApi.Versions versions)
+    private void writeAccount(RecordSource source) throws IOException {
+        writeEdits();
+        writePrivacyZones(); // before the records, so that a truncated export protects what it has
+        writeGeofences();
+        for (RecordShape shape : RecordShape.values()) {
+            writeRecords(shape.code(), source, shape, _ -> ExportApi.Versions.ALL);
+        }
+        writeRecords("items-hidden", source, RecordShape.ITEMS, _ -> ExportApi.Versions.HIDDEN);
+    }
+
+    /** Other edits, zones and geofences would reveal other times, and without marks an import would show hidden items. */
+    private void writePeriod(RecordSource source, RelatedRecords related) throws IOException {
+        related.writeEdits(zip);
+        for (RecordShape shape : RecordShape.values()) {
+            writeRecords(shape.code(), source, shape, RelatedRecords::chooseVersions);
+        }
+        related.writeMissing(zip);
+    }
+
+    private void writeRecords(
+            String name,
+            RecordSource source,
+            RecordShape shape,
+            Function<ExportApi.StreamSize, ExportApi.Versions> versions)
             throws IOException {
         zip.add(
                 name + ".ndjson",

@@ -145,7 +145,8 @@ public final class ExportRoutes {
                 stream(ctx, permit, (progress, out) -> {
                     var source = new RecordSource(bus, progress, records.period(), records::includesRecord);
                     progress.expect(source.count(records::includes), 0);
-                    source.write(records::includes, records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
+                    source.write(
+                            records::includes, records.kinds(), _ -> ExportApi.Versions.SHOWN, records.format(), out);
                 });
             }
             case ExportRequest.Archive(boolean withOriginals, Period period) ->

@@ -14,7 +14,9 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The records of an account in a period. Blocks; for one virtual thread. */
 final class RecordSource {
@@ -22,9 +24,21 @@ final class RecordSource {
     private final ExportProgress progress;
     private final Period period;
     private final Predicate<Observation> filter;
+    private final UnaryOperator<Observation> change;
     private final ExportApi.Contents contents;
 
     RecordSource(Bus bus, ExportProgress progress, Period period, Predicate<Observation> filter) {
+        this(bus, progress, period, filter, UnaryOperator.identity());
+    }
+
+    /** The same, where {@code change} returns what is written of a record. */
+    RecordSource(
+            Bus bus,
+            ExportProgress progress,
+            Period period,
+            Predicate<Observation> filter,
+            UnaryOperator<Observation> change) {
+        this.change = change;
         this.filter = filter;
         this.bus = bus;
         this.progress = progress;
@@ -46,17 +60,19 @@ final class RecordSource {
     long write(
             Predicate<ExportApi.StreamSize> wanted,
             Set<ObservationKind> kinds,
-            ExportApi.Versions versions,
+            Function<ExportApi.StreamSize, ExportApi.Versions> choice,
             RecordFormat format,
             OutputStream out)
             throws IOException {
         RecordWriter writer = format.open(out, kinds, new RecordColumns(contents.devices()));
         long written = 0;
         for (ExportApi.StreamSize stream : streams(wanted)) {
+            ExportApi.Versions versions = choice.apply(stream);
             List<Observation> page = read(stream, versions, Optional.empty()).await();
             while (!page.isEmpty()) {
                 Future<List<Observation>> next = read(stream, versions, Optional.of(page.getLast()));
-                List<Observation> selected = page.stream().filter(filter).toList();
+                List<Observation> selected =
+                        page.stream().filter(filter).map(change).toList();
                 if (!selected.isEmpty()) {
                     writer.write(selected);
                 }

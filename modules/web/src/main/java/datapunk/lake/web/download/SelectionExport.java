@@ -14,10 +14,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the items of a selection, with the attachments of its messages. Blocks; for one virtual thread. */
 final class SelectionExport {
@@ -33,7 +36,6 @@ final class SelectionExport {
     private final SelectionApi.Contents contents;
     private final Set<UUID> ids;
     private final Set<ObservationKind> kinds = EnumSet.noneOf(ObservationKind.class);
-    private final RecordSource source;
 
     SelectionExport(Bus bus, ExportProgress progress, UUID selection) {
         this.bus = bus;
@@ -44,24 +46,49 @@ final class SelectionExport {
         kinds.addAll(contents.kinds());
         kinds.addAll(Collections.disjoint(kinds, VISITS) ? Set.of() : VISITS);
         kinds.addAll(contents.attachments().isEmpty() ? Set.of() : ATTACHMENTS);
-        source = new RecordSource(bus, progress, findPeriod(), record -> record instanceof Item item && includes(item));
         progress.expect(contents.items().size() + contents.attachments().size(), 0);
     }
 
     /** Writes one file, and returns the number of its records. */
     long write(RecordFormat format, OutputStream out) throws IOException {
         Set<ObservationKind> columns = kinds.isEmpty() ? RecordShape.ITEMS.kinds() : kinds;
-        return source.write(this::mayHaveItems, columns, ExportApi.Versions.SHOWN, format, out);
+        return openSource(_ -> true).write(this::mayHaveItems, columns, _ -> ExportApi.Versions.SHOWN, format, out);
+    }
+
+    private RecordSource openSource(Predicate<Item> filter) {
+        return new RecordSource(
+                bus,
+                progress,
+                findPeriod(),
+                record -> record instanceof Item item
+                        && includes(RelatedRecords.findStoredId(item))
+                        && filter.test(item));
     }
 
     /** Writes a ZIP file, with the originals in this store if there is one. */
     void write(ExportZip zip, Optional<OriginalStore> store) throws IOException {
+        List<UUID> items =
+                Stream.concat(ids.stream(), contents.attachments().stream()).toList();
+        var related =
+                new RelatedRecords(bus, progress, new ExportApi.FindRelated(progress.owner(), Optional.empty(), items));
+        Optional<Predicate<ItemId>> isExported = Optional.of(id -> related.includes(id, includes(id)));
         Optional<ArchiveOriginals> originals =
-                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, Optional.of(this::includes)));
+                store.map(found -> new ArchiveOriginals(bus, progress, zip, found, isExported));
         if (originals.isPresent()) {
             originals.get().count();
         }
-        zip.add(RecordShape.ITEMS.code() + ".ndjson", "records", out -> write(RecordFormat.NDJSON, out));
+        related.writeEdits(zip);
+        zip.add(
+                RecordShape.ITEMS.code() + ".ndjson",
+                "records",
+                out -> openSource(related::admit)
+                        .write(
+                                this::mayHaveItems,
+                                RecordShape.ITEMS.kinds(),
+                                RelatedRecords::chooseVersions,
+                                RecordFormat.NDJSON,
+                                out));
+        related.writeMissing(zip);
         if (originals.isPresent()) {
             originals.get().write();
         }
@@ -79,11 +106,6 @@ final class SelectionExport {
 
     private boolean mayHaveItems(ExportApi.StreamSize stream) {
         return kinds.contains(stream.kind());
-    }
-
-    private boolean includes(Item item) {
-        long time = item.kind().hasFixedTime() ? item.span().start().orElse(ItemId.NO_TIME) : ItemId.NO_TIME;
-        return includes(new ItemId(time, item.id()));
     }
 
     private boolean includes(ItemId stored) {

@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.export;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.ObservationKind;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * Calls of {@code store} that read an account for an export. Each page has a snapshot of its own, so a slow download
@@ -26,6 +29,9 @@ public final class ExportApi {
 
     /** Returns a few megabytes of live devices, corrections and removal marks. The page after the last is empty. */
     public static final Call<ReadEdits, EditLines> READ_EDITS = new Call<>("store.export.edits", DEADLINE);
+
+    /** Finds what belongs to the records of a period or to some items, whatever time it has itself. */
+    public static final Call<FindRelated, Related> FIND_RELATED = new Call<>("store.export.related", DEADLINE);
 
     /** Lists the uploaded files that the lake keeps. */
     public static final Call<ListUploads, UploadedFiles> LIST_UPLOADS =
@@ -73,6 +79,20 @@ public final class ExportApi {
 
     /** Edits as JSON objects, and the cursor of the next page. */
     public record EditLines(List<String> lines, String next) implements BusMessage {}
+
+    /** Names a period, or else the items of a selection. */
+    public record FindRelated(Owner owner, Optional<Period> period, List<UUID> items) implements BusMessage {}
+
+    /**
+     * What belongs to them. The IDs have the times under which the items are stored.
+     *
+     * @param unrelated items that are stored in the period, but belong to photos of other times
+     * @param fileNames the names of the photos in the lists of iCloud Photos
+     * @param edits as in {@link EditLines}
+     */
+    public record Related(
+            Map<ItemId, ObservationKind> items, Set<ItemId> unrelated, Set<String> fileNames, List<String> edits)
+            implements BusMessage {}
 
     /** Requests the uploads of an account. */
     public record ListUploads(Owner owner) implements BusMessage {}
