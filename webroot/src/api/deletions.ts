@@ -9,6 +9,9 @@ export type Deletion = Schemas['Deletion']
 export const losesData = (file: AffectedFile): boolean =>
   file.action === 'remove' && ['unread', 'skipped', 'rejected', 'documents'].some((group) => group in file.contents)
 
+/** Whether the deleted data stays in the file, or in the user's own file that it is a copy of. */
+export const staysIn = (file: AffectedFile): boolean => !['remove', 'rewrite'].includes(file.action) || file.copiedFrom !== null
+
 export type DeletionRequest = { start: string; end: string; zone: string; originals: OriginalsPolicy }
 
 export const previewDeletion = (request: DeletionRequest): Promise<Deletion> =>

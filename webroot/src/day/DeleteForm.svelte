@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { deletePeriod, losesData, previewDeletion, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
-  import { bytes, clock, count, spanText } from '../words/format'
+  import { deletePeriod, previewDeletion, staysIn, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
+  import { clock, spanText } from '../words/format'
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { describeCounts } from '../logic/kinds'
+  import AffectedFileList from '../parts/AffectedFileList.svelte'
   import PlaceFileList from '../parts/PlaceFileList.svelte'
   import { w } from '../words'
 
@@ -30,8 +31,6 @@
   let busy = $state(false)
 
   const request: DeletionRequest = $derived({ start: new Date(from).toISOString(), end: new Date(to).toISOString(), zone, originals })
-  const contents = (groups: Record<string, number>): string =>
-    Object.entries(groups).map(([group, n]) => `${s.notImported[group] ?? w.add.kinds[group]?.name ?? group}: ${count(n)}`).join(' · ')
 
   async function load(asked: DeletionRequest) {
     current = failed = false
@@ -51,8 +50,8 @@
   async function confirm() {
     busy = true
     try {
-      const kept = (await deletePeriod(request)).files.filter((file) => file.action !== 'remove')
-      const message = [w.fix.deleted(title), ...(kept[0] ? [s.stillIn(kept[0].name, kept.length - 1)] : [])].join('. ')
+      const kept = (await deletePeriod(request)).files.filter(staysIn)
+      const message = [w.fix.deleted(title), ...(kept[0] ? [s.stillIn(kept[0].action === 'keep' ? kept[0].name : (kept[0].copiedFrom ?? kept[0].name), kept.length - 1)] : [])].join('. ')
       diary.forget()
       await lake.refresh()
       toasts.info(message)
@@ -71,20 +70,12 @@
     {const redacted = $derived(describeCounts(preview.redactedCounts))}
     <p>{s.counts(describeCounts(preview.removedCounts))} {redacted && s.redacted(redacted)}</p>
     <PlaceFileList paths={preview.placeFiles ?? []} />
-    <ul>
-      {#each preview.files as file, i (i)}
-        <li>
-          <b>{file.name}</b> <span class="dim num">{bytes(file.bytes)}</span>
-          <p class="dim">{contents(file.contents)}</p>
-          <p class={{ lost: file.action === 'remove' && !file.locationOnly }}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]} {losesData(file) ? s.lost : ''}</p>
-        </li>
-      {/each}
-    </ul>
+    <div class="files"><AffectedFileList files={preview.files} hasCounts /></div>
   {:else if !failed}
     <p class="dim">{s.loading}</p>
   {/if}
 </div>
-{#if preview?.files.some((file) => file.action === 'remove' || file.action === 'keep')}
+{#if preview?.files.some((file) => file.action !== 'external')}
   <fieldset disabled={busy}>
     <legend>{s.originals}</legend>
     {#each POLICIES as policy (policy)}
@@ -108,19 +99,9 @@
   }
 
   [aria-live] > p,
-  li {
+  .files {
     margin-top: var(--s8);
     overflow-wrap: anywhere;
-  }
-
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-
-  .lost {
-    color: var(--bad);
   }
 
   fieldset {

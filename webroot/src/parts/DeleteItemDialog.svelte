@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { losesData } from '../api/deletions'
   import { errorText } from '../api/http'
   import { deleteItems, type Outcome } from '../api/items'
   import { kindTitle } from '../logic/search-rows'
-  import { bytes, count, fileName } from '../words/format'
+  import { count, fileName } from '../words/format'
   import { changeItems } from '../state/removal'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
+  import AffectedFileList from './AffectedFileList.svelte'
 
   interface Props {
     ids: string[]
@@ -80,11 +80,9 @@
       {#each preview?.outcome.copies ?? [] as copy, i (i)}
         <p><b title={copy.name}>{fileName(copy.name)}</b><br />{copy.removed ? w.items.copy.deleted : copy.email === null ? w.items.copy.stays : w.items.copy.staysAttached(copy.email)}</p>
       {/each}
-      {#each files as file, i (i)}
-        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{texts.files[file.action]} {losesData(file) ? w.settings.deletion.lost : ''}</p>
-      {/each}
+      <AffectedFileList {files} />
     </div>
-    {#if drops || files.some((file) => file.action === 'keep')}
+    {#if drops || files.some((file) => file.action === 'rewrite')}
       <label><input type="checkbox" bind:checked={drops} disabled={busy} />{w.items.drop}</label>
     {/if}
   </div>

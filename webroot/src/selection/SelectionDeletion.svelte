@@ -1,8 +1,8 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { type DeletionChoices, listSelectionFiles, type Selection, type SelectionFile } from '../api/selections'
+  import AffectedFileList from '../parts/AffectedFileList.svelte'
   import { w } from '../words'
-  import { bytes, fileName } from '../words/format'
 
   interface Props {
     selection: Selection
@@ -19,7 +19,9 @@
   let error = $state('')
   let drops = $state(false)
   const files = $derived(remaining ?? found)
-  const hasUploads = $derived(files?.some(({ action }) => action === 'keep'))
+  const hasUploads = $derived(files?.some(({ action }) => action === 'rewrite') && !remaining)
+  /** The list has what happens by default. No choice removes a whole folder. */
+  const shown = $derived((files ?? []).map((file): SelectionFile => (drops && file.action === 'rewrite' && !file.name.includes('/*') ? { ...file, action: 'remove' } : file)))
 
   $effect(() => {
     if (!remaining) listSelectionFiles(selection.id).then((listed) => (found = listed), (e: unknown) => (error = errorText(e)))
@@ -31,18 +33,13 @@
 {/if}
 <div class="files" aria-live="polite" data-testid="selection-files">
   {#if error}<p class="wrong">{error}</p>{:else if !files}<p class="dim">{w.items.several.checking}</p>{/if}
-  {#each files ?? [] as file, i (i)}
-    <p>
-      <b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />
-      {file.action === 'external' || remaining ? w.items.several.files[file.action] : file.action === 'keep-folder' ? s.files.folder : drops ? `${w.items.several.files.remove} ${w.settings.deletion.lost}` : s.files.upload}
-    </p>
-  {/each}
+  <AffectedFileList files={shown} />
 </div>
 {#if hasUploads}<label><input type="checkbox" bind:checked={drops} data-testid="drop-originals" />{w.items.drop}</label>{/if}
 <div class="actions">
   <button class="button" onclick={onback}>{remaining ? w.close : s.back}</button>
-  {#if !remaining || hasUploads}
-    <button class="button danger" disabled={!files || (remaining && !drops)} onclick={() => onconfirm({ originals: drops ? 'drop' : 'auto' })} data-testid="confirm">{w.items.confirm}</button>
+  {#if !remaining}
+    <button class="button danger" disabled={!files} onclick={() => onconfirm({ originals: drops ? 'drop' : 'auto' })} data-testid="confirm">{w.items.confirm}</button>
   {/if}
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { staysIn } from '../api/deletions'
   import { tick, untrack } from 'svelte'
   import { errorText } from '../api/http'
   import { createSelection, type DeletionChoices, listSelectionFiles, type PreviewTicks, type Selection, type SelectionAction, type SelectionFile, type SelectionRequest, stopAction } from '../api/selections'
@@ -73,7 +74,7 @@
     if (ended?.status === 'done' && action === 'delete') {
       remaining = await listSelectionFiles(id).catch((e: unknown) => (toasts.error(`${s.filesUnknown} ${errorText(e)}`), []))
       selection = ended
-      if (remaining.length) return show('deleted')
+      if (remaining.some(staysIn)) return show('deleted')
     }
     dialog?.close()
   }

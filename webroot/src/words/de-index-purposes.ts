@@ -177,6 +177,7 @@ export const purposes = {
   timeline_pack_pkey: 'Findet die Aufenthalte und Wege eines langen Zeitraums.',
   timeline_pkey: 'Findet den Stand der Zeitleiste eines Kontos.',
   town_hue_pkey: 'Findet die Farbe einer Stadt.',
+  upload_rewrite_pkey: 'Findet die aufbewahrten Dateien, die gelöschte Daten enthielten.',
   watched_file_path: 'Erkennt die bekannten Dateien eines überwachten Ordners.',
   watched_folder_pkey: 'Listet die überwachten Ordner.',
   way_pkey: 'Findet die Routen einer Kartenkachel.',

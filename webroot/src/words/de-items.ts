@@ -10,22 +10,10 @@ export const items: typeof en = {
   question: (title) => (title ? `„${title}“ endgültig löschen?` : 'Diesen Eintrag endgültig löschen?'),
   effect: 'Vorschaubilder und Sucheinträge werden ebenfalls gelöscht, und spätere Importe überspringen den Eintrag. Bestehende Sicherungen enthalten ihn weiterhin.',
   checking: 'Dateien mit diesem Eintrag werden gesucht…',
-  files: {
-    remove: 'Diese hochgeladene Datei wird entfernt.',
-    keep: 'Diese hochgeladene Datei bleibt erhalten und enthält ihn weiterhin.',
-    'keep-folder': 'Dieser hochgeladene Ordner bleibt erhalten und enthält ihn weiterhin.',
-    external: 'Deine eigene Datei enthält ihn weiterhin. Sie wird nie verändert.',
-  },
   several: {
     question: (n) => `${count(n)} Einträge endgültig löschen?`,
     effect: 'Vorschaubilder und Sucheinträge werden ebenfalls gelöscht, und spätere Importe überspringen die Einträge. Bestehende Sicherungen enthalten sie weiterhin.',
     checking: 'Dateien mit diesen Einträgen werden gesucht…',
-    files: {
-      remove: 'Diese hochgeladene Datei wird entfernt.',
-      keep: 'Diese hochgeladene Datei bleibt erhalten und enthält einige davon weiterhin.',
-      'keep-folder': 'Dieser hochgeladene Ordner bleibt erhalten und enthält einige davon weiterhin.',
-      external: 'Deine eigene Datei enthält einige davon weiterhin. Sie wird nie verändert.',
-    },
   },
   contact: {
     question: (name) => (name ? `Kontaktkarte von „${name}“ endgültig löschen?` : 'Diese Kontaktkarte endgültig löschen?'),
@@ -50,7 +38,7 @@ export const items: typeof en = {
   sharedAttachments: (n) =>
     n === 1 ? 'Ein Anhang bleibt, weil ein anderer Eintrag ihn verwendet oder er aus einer anderen Quelle stammen kann.' : `${count(n)} Anhänge bleiben, weil andere Einträge sie verwenden oder sie aus anderen Quellen stammen können.`,
   chatFiles: 'Auch ihre Bilder und Dateien entfernen, sofern sie nicht zusätzlich aus einer anderen Quelle importiert wurden',
-  drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos, Dokumente und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
+  drop: 'Die hochgeladenen Dateien stattdessen entfernen. Ihre übrigen Datensätze, Fotos, Dokumente und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
   confirm: 'Endgültig löschen',
   deleted: 'Endgültig gelöscht.',
   title: 'Ausgeblendet und gelöscht',

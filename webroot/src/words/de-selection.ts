@@ -46,10 +46,6 @@ export const selection: typeof en = {
   back: 'Zurück',
   question: (n) => `${items(n)} endgültig löschen?`,
   links: 'Deine Verknüpfungen mit dieser Person werden ebenfalls gelöscht.',
-  files: {
-    upload: 'Dieser Upload enthält einige davon. Er bleibt, wenn er auch andere Daten hat.',
-    folder: 'Dieser hochgeladene Ordner enthält einige davon. Nur seine gelöschten Fotos werden entfernt.',
-  },
   verbs: { hide: 'Ausgeblendet', delete: 'Gelöscht', restore: 'Wiederhergestellt' },
   progress: {
     running: (verb, done, total) => `${verb}: bisher ${ofItems(done, total)}`,

@@ -18,17 +18,8 @@ export const settings: typeof import('./en-settings').settings = {
     retry: 'Erneut versuchen',
     counts: (what) => (what ? `Gelöscht werden: ${what}.` : 'Es werden keine Datensätze gelöscht.'),
     redacted: (what) => `Nur den Standort verlieren: ${what}.`,
-    notImported: { unread: 'Nicht oder teilweise gelesene Dateien', skipped: 'Teilweise importierte Dateien', rejected: 'Abgelehnte Datensätze' },
-    lost: 'Was daraus nicht importiert wurde, geht verloren.',
-    actions: {
-      remove: 'Wird entfernt. Ihre übrigen Punkte bleiben im Lake.',
-      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Importierte Daten bleiben erhalten; Fotos, Videos, Dokumente und E-Mails werden vorher gesichert.',
-      keep: 'Bleibt erhalten und enthält diese Standorte weiterhin.',
-      'keep-folder': 'Bleibt erhalten. Einige dieser Dateien enthalten die Standorte weiterhin.',
-      external: 'Liegt außerhalb des Lakes und wird nie geändert. Die Datei enthält diese Standorte weiterhin.',
-    },
     originals: 'Hochgeladene Dateien mit diesen Standorten',
-    policies: { auto: 'Dateien mit reinen Standortdaten entfernen', keep: 'Alle behalten', drop: 'Alle entfernen' },
+    policies: { auto: 'Ohne diese Standorte neu schreiben', keep: 'Alle behalten', drop: 'Alle entfernen' },
     stillIn: (name, more) => `Die Standorte stehen weiterhin in ${name}${more ? ` und ${count(more)} weiteren` : ''}.`,
   },
   webhooks: {

@@ -20,6 +20,7 @@ import { connections } from './de-connections'
 import { importFindings } from './de-import-findings'
 import { rereads } from './de-rereads'
 import { immich } from './de-immich'
+import { affectedFiles } from './de-affected-files'
 import { items } from './de-items'
 import { selection } from './de-selection'
 import { bookings } from './de-bookings'
@@ -416,6 +417,7 @@ export const de: Words = {
   answers,
   listening,
   people,
+  affectedFiles,
   items,
   selection,
   connections,

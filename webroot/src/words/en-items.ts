@@ -10,22 +10,10 @@ export const items = {
   question: (title: string) => (title ? `Delete “${title}” permanently?` : 'Delete this item permanently?'),
   effect: 'Its thumbnails and search entries are deleted too, and later imports skip it. Existing backups still contain it.',
   checking: 'Looking for the files that contain it…',
-  files: {
-    remove: 'This upload is removed.',
-    keep: 'This upload is kept and still contains it.',
-    'keep-folder': 'This uploaded folder is kept and still contains it.',
-    external: 'Your own file still contains it. The lake never modifies it.',
-  },
   several: {
     question: (n: number) => `Delete ${count(n)} items permanently?`,
     effect: 'Their thumbnails and search entries are deleted too, and later imports skip them. Existing backups still contain them.',
     checking: 'Looking for the files that contain them…',
-    files: {
-      remove: 'This upload is removed.',
-      keep: 'This upload is kept and still contains some of them.',
-      'keep-folder': 'This uploaded folder is kept and still contains some of them.',
-      external: 'Your own file still contains some of them. The lake never modifies it.',
-    },
   },
   contact: {
     question: (name: string) => (name ? `Delete the contact card of “${name}” permanently?` : 'Delete this contact card permanently?'),
@@ -50,7 +38,7 @@ export const items = {
   sharedAttachments: (n: number) =>
     n === 1 ? 'One attachment stays, because another item uses it or it may come from elsewhere.' : `${count(n)} attachments stay, because other items use them or they may come from elsewhere.`,
   chatFiles: 'Also remove their pictures and files, unless they were imported from elsewhere too',
-  drop: 'Also remove the uploads. Their other records, photos, documents and emails stay, but they can no longer be re-read.',
+  drop: 'Remove the uploads instead. Their other records, photos, documents and emails stay, but they can no longer be re-read.',
   confirm: 'Delete permanently',
   deleted: 'Deleted permanently.',
   title: 'Hidden and deleted',

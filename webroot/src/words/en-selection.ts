@@ -45,10 +45,6 @@ export const selection = {
   back: 'Back',
   question: (n: number) => `Delete ${items(n)} permanently?`,
   links: 'The links that you made to this person are deleted too.',
-  files: {
-    upload: 'This upload contains some of them. It is kept if it also has other data.',
-    folder: 'This uploaded folder contains some of them. Only its deleted photos are removed.',
-  },
   verbs: { hide: 'Hidden', delete: 'Deleted', restore: 'Restored' },
   progress: {
     running: (verb: string, done: number, total: number) => `${verb} so far: ${count(done)} of ${items(total)}`,

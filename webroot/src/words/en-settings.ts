@@ -19,17 +19,8 @@ export const settings = {
     retry: 'Try again',
     counts: (what: string) => (what ? `This deletes ${what}.` : 'No records will be deleted.'),
     redacted: (what: string) => `The location will be removed from ${what}.`,
-    notImported: { unread: 'Unread or partly read files', skipped: 'Partly imported files', rejected: 'Rejected records' } as Record<string, string>,
-    lost: 'Whatever was not imported from it is lost.',
-    actions: {
-      remove: 'Will be removed. Its other points stay in the lake.',
-      'remove-all': 'Will be removed with all its contents. Its imported data is kept, and its photos, videos, documents and emails are saved first.',
-      keep: 'Kept. It still contains these locations.',
-      'keep-folder': 'Kept. Some of these files still contain the locations.',
-      external: 'Stored outside the lake and never modified. It still contains these locations.',
-    },
     originals: 'Uploaded files containing these locations',
-    policies: { auto: 'Remove files with only location data', keep: 'Keep all', drop: 'Remove all' },
+    policies: { auto: 'Rewrite them without these locations', keep: 'Keep all', drop: 'Remove all' },
     stillIn: (name: string, more: number) => `The locations are still in ${name}${more ? ` and ${count(more)} more` : ''}.`,
   },
   webhooks: {

@@ -20,6 +20,7 @@ import { connections } from './en-connections'
 import { importFindings } from './en-import-findings'
 import { rereads } from './en-rereads'
 import { immich } from './en-immich'
+import { affectedFiles } from './en-affected-files'
 import { items } from './en-items'
 import { selection } from './en-selection'
 import { bookings } from './en-bookings'
@@ -413,6 +414,7 @@ export const en = {
   answers,
   listening,
   people,
+  affectedFiles,
   items,
   selection,
   connections,

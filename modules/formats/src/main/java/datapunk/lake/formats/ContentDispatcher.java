@@ -3,6 +3,7 @@ package datapunk.lake.formats;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.archive.ArchiveLimitException;
+import datapunk.lake.formats.archive.EntryNameCheck;
 import datapunk.lake.formats.archive.EntryVisitor;
 import datapunk.lake.formats.archive.Packing;
 import datapunk.lake.formats.archive.SteadyFile;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /** Decides for each content of one outer file which reader gets it, also within nested archives. */
@@ -25,8 +25,6 @@ final class ContentDispatcher {
     static final String NOTHING_FOUND = "records";
 
     private static final int BUFFER = 128 * 1024;
-    /** Control characters, and what ends the path of a whole folder. */
-    private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
 
     private static final Set<String> MEDIA_FORMATS = Set.of("photo", "video", "sound", "xmp-sidecar");
     /** They say which photos the user has hidden, so they are read even where documents are unwanted. */
@@ -60,6 +58,7 @@ final class ContentDispatcher {
 
     /** Passes on one content, which is at its first byte. @param size size in bytes, or -1 when unknown */
     void dispatch(String path, long size, PeekableInputStream in, ArchiveLevel level) {
+        visitor.noteFile(path);
         if (ExportOriginals.include(path)) {
             readWith(level.exportOriginals(), path, size, in, level);
             return;
@@ -286,11 +285,7 @@ final class ContentDispatcher {
         }
 
         private String path(String name) {
-            boolean safe = !name.endsWith("*");
-            for (int i = 0; i < name.length(); i++) {
-                safe &= !Character.isISOControl(name.charAt(i));
-            }
-            return path + "!/" + (safe ? name : UNSAFE.matcher(name).replaceAll("?"));
+            return EntryNameCheck.joinPath(path, name);
         }
 
         @Override

@@ -20,6 +20,9 @@ public interface ContentVisitor {
      */
     Optional<Sink> enter(ContentInfo info);
 
+    /** A file has been met, whether or not it will be read. */
+    default void noteFile(String path) {}
+
     /** The read options for a content that has been entered. */
     default ReadOptions options(ContentInfo info) {
         return ReadOptions.NONE;

@@ -22,6 +22,7 @@ import datapunk.lake.ingest.pipeline.RecordStages;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.CorrectionVerticle;
 import datapunk.lake.ingest.reread.RereadableFinder;
+import datapunk.lake.ingest.rewrite.RewriteVerticle;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.statement.StatementVerticle;
@@ -174,6 +175,7 @@ public final class IngestModule implements LakeModule {
                 .compose(_ -> deploy(new ImportVerticle(
                         bus, jobs, resumer, corrections, config.stores().buckets())))
                 .compose(_ -> deploy(corrections))
+                .compose(_ -> deploy(new RewriteVerticle(context, resumer::cleanOriginals)))
                 .compose(_ -> deploy(new StatementVerticle(bus, source, walkFunction)))
                 .compose(_ -> deploy(new FolderVerticle(
                         bus, config.readers(), config.stores(), FOLDERS_INTERVAL, config.keepOriginals())))

@@ -25,6 +25,7 @@ import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.image.Tools;
 import datapunk.lake.media.image.VideoConverter;
 import datapunk.lake.media.keep.InputKeeper;
+import datapunk.lake.media.keep.Rewrites;
 import datapunk.lake.media.serve.BackgroundThumbnails;
 import datapunk.lake.media.serve.Conversions;
 import datapunk.lake.media.serve.FileContents;
@@ -95,6 +96,7 @@ final class MediaVerticle extends VerticleBase {
     private final ThumbnailBacklog backlog;
     private final Copies copies;
     private final InputKeeper keeper;
+    private final Rewrites rewrites;
     private final DocumentService documents;
     private final AccountLanes keepingLanes;
     private final AccountLanes maintenanceLanes;
@@ -131,10 +133,11 @@ final class MediaVerticle extends VerticleBase {
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace);
         keeper = new InputKeeper(
-                workspace, copies, new InputKeeper.Limits(config.keepOriginals(), config.quota()), this::maintain);
+                workspace, copies, new InputKeeper.Limits(config.keepOriginals(), config.quota()), this::wake);
         keepingLanes = new AccountLanes(
                 "media-keep", MAINTENANCE_LANES, workspace::accounts, workspace.unlessFenced(keeper), System::nanoTime);
         keeping = new Job("media-keep", database, keepingLanes, this::checkHealth);
+        rewrites = new Rewrites(workspace, database, this::maintain, this::checkHealth);
         documents = new DocumentService(workspace, DocumentTools.installed(), copies, database, this::checkHealth);
         renderingLanes = new AccountLanes(
                 "media-thumbnails",
@@ -214,6 +217,7 @@ final class MediaVerticle extends VerticleBase {
         });
         maintenance.request();
         keeping.request();
+        rewrites.start();
         return health.start(vertx);
     }
 
@@ -265,7 +269,8 @@ final class MediaVerticle extends VerticleBase {
                         ? Optional.of("The disk has no room to copy them out of their archive.")
                         : Optional.empty());
         problem = problem.map(why -> "Media files cannot be prepared. " + why)
-                .or(() -> keeping.ownProblem().map(why -> "Imported files cannot be copied into the lake. " + why));
+                .or(() -> keeping.ownProblem().map(why -> "Imported files cannot be copied into the lake. " + why))
+                .or(rewrites::findProblem);
         if (problem.isPresent()) {
             health.update(Status.DEGRADED, problem.get());
             return;
@@ -284,6 +289,7 @@ final class MediaVerticle extends VerticleBase {
     private void followFiles(Owner owner) {
         located(owner);
         backlog.recount(owner);
+        rewrites.wake(owner);
         keep(owner);
     }
 
@@ -296,6 +302,7 @@ final class MediaVerticle extends VerticleBase {
     private Done wake(Owner owner) {
         maintain(owner);
         keep(owner);
+        rewrites.wake(owner);
         return Done.DONE;
     }
 
@@ -310,6 +317,9 @@ final class MediaVerticle extends VerticleBase {
     }
 
     private void changed(Change change) {
+        if (change.isErased()) {
+            rewrites.wake(change.owner());
+        }
         if (change.isEverything()
                 || change.kinds().contains(ObservationKind.MEDIA)
                 || change.kinds().contains(ObservationKind.MESSAGE)
@@ -433,6 +443,7 @@ final class MediaVerticle extends VerticleBase {
                         () -> {
                             maintenance.stop();
                             keeping.stop();
+                            rewrites.stop();
                             rendering.stop();
                             documents.stop();
                             workspace.cache().close();

@@ -29,6 +29,11 @@ public record Item(
         Optional<UUID> parent,
         long position)
         implements Observation {
+    /** Returns the same item at another position. */
+    public Item withPosition(long other) {
+        return new Item(id, payload, feed, kind, span, shape, texts, attributes, parent, other);
+    }
+
     /** Returns the same item under another ID. */
     public Item withId(UUID other) {
         return new Item(other, payload, feed, kind, span, shape, texts, attributes, parent, position);

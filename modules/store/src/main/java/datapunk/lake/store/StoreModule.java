@@ -27,6 +27,7 @@ import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.place.PlaceNameVerticle;
 import datapunk.lake.store.purge.PurgeVerticle;
 import datapunk.lake.store.removal.RemovalVerticle;
+import datapunk.lake.store.removal.rewrite.RewriteVerticle;
 import datapunk.lake.store.removal.selection.SelectionVerticle;
 import datapunk.lake.store.restore.DeletionReplay;
 import datapunk.lake.store.schema.Schema;
@@ -130,6 +131,7 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new RemovalVerticle(bus, queryPool, writing)))
                 .compose(id -> deploy(new SelectionVerticle(bus, queryPool, writing)))
+                .compose(id -> deploy(new RewriteVerticle(bus, connections, threads, places)))
                 .compose(id -> deploy(new DocumentTextVerticle(bus, writing)))
                 .compose(id -> deploy(new PlaceNameVerticle(bus, queryPool, writing)))
                 .compose(id -> vertx.deployVerticle(

@@ -3808,7 +3808,7 @@ paths:
       x-access: member
       summary: List the imported files that contain the selected items.
       description: |
-        After a deletion, it lists those that still do.
+        Each has the action of the default choice. After a deletion, it lists those that were not removed.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
       responses:
@@ -9197,15 +9197,15 @@ components:
     OriginalsPolicy:
       type: string
       description: |
-        What happens to uploaded files that contain deleted points. `auto` removes those with only location data and
-        keeps the others, `keep` keeps all, and `drop` removes all. Files without such points are never affected.
+        What happens to uploaded files that contain deleted data. `auto` rewrites them without it, or removes those with
+        nothing else. `keep` keeps all as they are, and `drop` removes all. Other files are never affected.
       enum: [auto, keep, drop]
       default: auto
     Deletion:
       type: object
       description: The result or preview of a deletion.
       examples:
-        - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "removedCounts": {"point": 60}, "redactedCounts": {"photo_record": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "keep"}]}
+        - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "removedCounts": {"point": 60}, "redactedCounts": {"photo_record": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "rewrite", "converted": ["takeout.zip!/Records.json"], "losses": {}, "copiedFrom": null}]}
       required: [observations, originals, start, end, zone, removed, redacted, removedCounts, redactedCounts, files]
       properties:
         observations: {type: integer, description: 'Deleted records, counted once for each file that reported them.'}
@@ -9221,27 +9221,7 @@ components:
         files:
           type: array
           description: The imported files that contain points in the period.
-          items:
-            type: object
-            required: [name, bytes, contents, locationOnly, action]
-            properties:
-              name: {type: string}
-              bytes: {type: integer}
-              contents:
-                type: object
-                description: |
-                  Record counts by kind of data. `rejected` counts records that could not be imported. `unread` counts
-                  contained files that were not read completely, and `skipped` those with parts that the lake does not
-                  store. These three are lost if the file is removed.
-                additionalProperties: {type: integer}
-              locationOnly: {type: boolean}
-              action:
-                type: string
-                description: |
-                  Only `remove` removes the file. With any other action, it still contains the points. `keep-folder`:
-                  some files of an uploaded folder contain them, but it is not known which. `external`: the file is on
-                  your own disk.
-                enum: [remove, keep, keep-folder, external]
+          items: {$ref: '#/components/schemas/ItemFile'}
     ConnectionKind: {type: string, enum: [imap, ics, caldav, carddav]}
     ConnectionSettings:
       type: object
@@ -9468,16 +9448,34 @@ components:
           items: {$ref: '#/components/schemas/ItemFile'}
     ItemFile:
       type: object
-      required: [name, bytes, action, contents, locationOnly]
+      required: [name, bytes, action, contents, locationOnly, converted, losses, copiedFrom]
       properties:
         name: {type: string}
         bytes: {type: integer}
-        contents: {type: object, additionalProperties: {type: integer}}
+        contents:
+          type: object
+          description: |
+            Record counts by kind of data. `rejected` counts records that could not be imported. `unread` counts
+            contained files that were not read completely, and `skipped` those with parts that the lake does not
+            store. These three are lost if the file is removed.
+          additionalProperties: {type: integer}
         locationOnly: {type: boolean}
         action:
           type: string
-          description: As for a deleted period. Only `remove` removes the file.
-          enum: [remove, keep, keep-folder, external]
+          description: |
+            `rewrite` takes the deleted data out of the file in the background, and `remove` removes the file. With any
+            other action, it still contains the data. `keep-folder`: some files of an uploaded folder contain it.
+            `external`: the file is on your own disk.
+          enum: [remove, rewrite, keep, keep-folder, external]
+        converted:
+          type: array
+          description: The paths of the parts that a rewrite replaces by an export of their remaining records.
+          items: {type: string}
+        losses:
+          type: object
+          description: The counts `rejected`, `unread` and `skipped` of these parts, which are lost.
+          additionalProperties: {type: integer}
+        copiedFrom: {type: [string, 'null'], description: 'Your own file, if this is a copy of it. It is never changed.'}
     SelectionRequest:
       type: object
       description: It needs `search`, `person` or `ids`. The first two exclude each other.

@@ -105,7 +105,8 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .click();
             session.page.getByRole(AriaRole.MENUITEM).last().click();
             Locator preview = session.byTestId("deletion-preview");
-            preview.getByText("Kept. It still contains these locations.").waitFor();
+            preview.getByText("This upload is rewritten without the deleted data.")
+                    .waitFor();
             assertTrue(
                     preview.innerText().contains("The location will be removed from 1 photo record."),
                     preview::innerText);
@@ -114,7 +115,7 @@ class DeleteAndExportIT extends BrowserTestCase {
             session.screenshot("deletion");
 
             session.page.getByLabel("Remove all").check();
-            preview.getByText("Will be removed with all its contents.").waitFor();
+            preview.getByText("This upload is removed.").waitFor();
             session.page.setViewportSize(390, 844);
             session.screenshot("deletion-phone");
             session.byTestId("do").click();

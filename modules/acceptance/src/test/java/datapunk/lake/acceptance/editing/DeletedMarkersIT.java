@@ -222,7 +222,7 @@ class DeletedMarkersIT {
 
         assertEquals(
                 "Removed 2 files because they contained only items that you deleted."
-                        + " Removed because they contained points that you deleted: deleted-file-3.",
+                        + " Removed 1 file because it contained only points that you deleted.",
                 http.upload(email, photo, visit).getString("message"));
         http.upload(text("krellsubject with CRLF.eml", EMAIL.replace("\n", "\r\n")));
         http.upload(text(
@@ -258,7 +258,7 @@ class DeletedMarkersIT {
     }
 
     @Test
-    void aLaterUploadWithOtherDataIsNamedAndCanBeDropped() throws Exception {
+    void aLaterUploadWithOtherDataIsNamedAndRewritten() throws Exception {
         var photo = new Upload("Trip/wumpphoto.jpg", photo());
         var other = new Upload(
                 "Trip/other.jpg",
@@ -281,11 +281,10 @@ class DeletedMarkersIT {
                         "b.eml",
                         MediaLake.mail("kept", "text").getBytes(ISO_8859_1)));
         assertEquals(
-                "Kept, but still containing items that you deleted: mail.zip.",
+                "The lake's copy loses the items that you deleted: mail.zip.",
                 http.upload(new Upload(Files.write(folder.resolve("mail.zip"), zip)))
                         .getString("message"));
 
-        assertEquals(List.of("mail.zip"), column(deleteItems(email, "drop"), "files", "name"));
         awaitNoMarkers();
         assertEquals(1, search("kept").size());
     }

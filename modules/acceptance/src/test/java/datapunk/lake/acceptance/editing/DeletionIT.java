@@ -120,7 +120,7 @@ class DeletionIT {
                 .toList();
     }
 
-    /** The stored originals, by the names of the test's files with the same bytes. */
+    /** The stored originals, by the names of the test's files with the same bytes, or else "rewritten". */
     private List<String> stored() {
         try (Stream<Path> files = Files.walk(folder.resolve("data/uploads"));
                 Stream<Path> sources = Files.list(folder)) {
@@ -130,7 +130,7 @@ class DeletionIT {
             }
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.matches("[0-9a-f]{64}"))
-                    .map(hash -> names.getOrDefault(hash, hash))
+                    .map(hash -> names.getOrDefault(hash, "rewritten"))
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
@@ -143,7 +143,7 @@ class DeletionIT {
     }
 
     @Test
-    void onlyTheUploadWithTheDeletedPointsGoesWhetherUploadedBeforeOrAfter() throws IOException {
+    void onlyTheUploadWithTheDeletedPointsChangesWhetherUploadedBeforeOrAfter() throws IOException {
         var ride = new Upload(file("ride.gpx", gpx(START, 90, "")));
         var wedding = new Upload(Takeout.zip(
                 folder.resolve("wedding.zip"), "w/1.jpg.json", sidecar("1.jpg", START.minusSeconds(40_000_000))));
@@ -151,28 +151,28 @@ class DeletionIT {
         String id = http.upload(ride, wedding, sameName).getString("id");
 
         JsonObject deleted = lake.client.delete(deletion("auto"));
-        assertEquals(List.of("ride.gpx remove"), actions(deleted));
+        assertEquals(List.of("ride.gpx rewrite"), actions(deleted));
         assertEquals(
                 Files.size(ride.file()),
                 deleted.getJsonArray("files").getJsonObject(0).getLong("bytes"));
-        assertEquals(JsonArray.of("ride.gpx"), deleted.getJsonArray("originals"));
-        awaitStored("other.gpx", "wedding.zip");
+        assertEquals(JsonArray.of(), deleted.getJsonArray("originals"));
+        awaitStored("other.gpx", "rewritten", "wedding.zip");
         JsonObject reread = lake.awaitEnd(lake.client.reread(id, false, List.of()));
         assertEquals("done", reread.getString("status"), reread::encodePrettily);
         assertEquals(35, lake.client.summary().getLong("fixes"));
 
         JsonObject again = http.upload(ride, wedding);
-        assertEquals("Removed because they contained points that you deleted: ride.gpx.", again.getString("message"));
-        awaitStored("other.gpx", "wedding.zip");
+        assertEquals("The lake's copy loses the points that you deleted: ride.gpx.", again.getString("message"));
+        awaitStored("other.gpx", "rewritten", "wedding.zip");
     }
 
     @Test
-    void aTakeoutIsKeptAndNamedUntilTheUserDropsIt() throws IOException {
+    void aKeptTakeoutIsNamedUntilTheUserDropsIt() throws IOException {
         Path takeout = takeout();
         String id = http.upload(new Upload(takeout)).getString("id");
         List<String> before = lake.content();
 
-        JsonObject preview = lake.client.previewDeletion(deletion("auto"));
+        JsonObject preview = lake.client.previewDeletion(deletion("keep"));
         assertEquals(before, lake.content(), "a preview changes nothing");
         assertTrue(http.text(ENTRIES).contains(PHOTO_LATITUDE));
         assertEquals("Asia/Tokyo", preview.getString("zone"));
@@ -182,7 +182,7 @@ class DeletionIT {
         assertEquals(Files.size(takeout), file.getLong("bytes"));
         assertEquals(JsonObject.of("mail", 1, "photos", 1, "places", 120), file.getJsonObject("contents"));
 
-        assertEquals(preview, lake.client.delete(deletion("auto")));
+        assertEquals(preview, lake.client.delete(deletion("keep")));
         assertEquals(List.of("takeout.zip keep"), actions(preview));
         photoHasNoPosition();
 
@@ -225,7 +225,7 @@ class DeletionIT {
             assertEquals(List.of(), actions(other.previewDeletion(deletion("drop"))));
             assertEquals(0, other.delete(deletion("drop")).getLong("observations"));
         }
-        assertEquals(List.of("takeout.zip keep"), actions(lake.client.previewDeletion(deletion("auto"))));
+        assertEquals(List.of("takeout.zip rewrite"), actions(lake.client.previewDeletion(deletion("auto"))));
         assertEquals(120, lake.client.summary().getLong("fixes"));
     }
 
@@ -233,7 +233,7 @@ class DeletionIT {
     void undoingADeletionLetsTheKeptOriginalBringEverythingBack() throws IOException {
         String id = http.upload(new Upload(takeout())).getString("id");
         var corrections =
-                JsonObject.of("corrections", JsonArray.of(deletion("auto").put("kind", "delete")));
+                JsonObject.of("corrections", JsonArray.of(deletion("keep").put("kind", "delete")));
         var made = new JsonObject(http.post("/api/corrections", corrections).body());
         http.send(lake.request("/api/corrections/" + made.getJsonArray("ids").getString(0))
                 .DELETE());
@@ -245,7 +245,7 @@ class DeletionIT {
     }
 
     @Test
-    void filesWithHealthDataOrAnUnreadRestAreKeptAndKeepKeepsAll() throws IOException {
+    void allUploadsAreRewrittenUnlessTheUserKeepsThem() throws IOException {
         String pulse = "<extensions><TrackPointExtension><hr>120</hr></TrackPointExtension></extensions>";
         String whole = gpx(START, 80, "");
         var plain = new Upload(file("plain.gpx", whole));
@@ -256,7 +256,7 @@ class DeletionIT {
         lake.loadInPlace(file("mine.gpx", gpx(START, 3, "")));
 
         assertEquals(
-                List.of("cut.gpx keep", "mine.gpx external", "plain.gpx remove", "pulse.gpx keep"),
+                List.of("cut.gpx rewrite", "mine.gpx external", "plain.gpx rewrite", "pulse.gpx rewrite"),
                 actions(lake.client.previewDeletion(deletion("auto"))));
         assertEquals(JsonArray.of(), lake.client.delete(deletion("keep")).getJsonArray("originals"));
         assertEquals(
@@ -270,7 +270,7 @@ class DeletionIT {
     }
 
     @Test
-    void aFileWithRejectedRecordsOrSkippedPartsIsKeptAndThePreviewCountsThem() throws IOException {
+    void thePreviewCountsTheRejectedRecordsAndSkippedPartsThatAreLost() throws IOException {
         String csv =
                 "time,lat,lon\n" + START + ",35.3,139.55\n" + END + ",35.4,139.55\n" + "the day after,35.5,139.55\n";
         String point = "{\"latitudeE7\": %d, \"longitudeE7\": 1395500000, \"timestamp\": \"%s\"%s}";
@@ -284,7 +284,7 @@ class DeletionIT {
                 .getString("id");
 
         JsonObject preview = lake.client.previewDeletion(deletion("auto"));
-        assertEquals(List.of("a.csv keep", "b.gpx keep", "c.json keep", "d.json keep"), actions(preview));
+        assertEquals(List.of("a.csv rewrite", "b.gpx rewrite", "c.json rewrite", "d.json rewrite"), actions(preview));
         assertEquals(
                 List.of(
                         JsonObject.of("places", 2, "rejected", 1),
@@ -298,10 +298,13 @@ class DeletionIT {
         assertTrue(dropping.contains("places: 2, rejected records: 1"), dropping);
         assertTrue(dropping.contains("Whatever was not imported from it is lost."), dropping);
 
+        String rewriting = String.join("\n", DeletionText.preview("", preview));
+        assertTrue(rewriting.contains("has not read of them (rejected records: 1)."), rewriting);
         assertEquals(preview, lake.client.delete(deletion("auto")));
+        lake.settle();
         assertEquals(
                 "done", lake.awaitEnd(lake.client.reread(id, false, List.of())).getString("status"));
-        assertEquals(List.of("a.csv", "b.gpx", "c.json", "d.json"), stored());
+        assertEquals(List.of("rewritten", "rewritten"), stored(), "two of them had no other point");
     }
 
     private static String sheet(String... rows) {
@@ -314,7 +317,7 @@ class DeletionIT {
     }
 
     @Test
-    void aWorkbookWithASheetThatWasNotReadIsKept() throws IOException {
+    void thePreviewNamesTheSheetThatAWorkbookLoses() throws IOException {
         String relation = "<Relationship Id=\"%s\" Type=\"" + RELATIONS + "/%s\" Target=\"%s\"/>";
         String relations =
                 "<Relationships xmlns=\"http://schemas.openxmlformats.org/package/2006/relationships\">%s</Relationships>";
@@ -336,10 +339,10 @@ class DeletionIT {
                 sheet("item,yen", "tea,400"))));
 
         JsonObject preview = lake.client.previewDeletion(deletion("auto"));
-        assertEquals(List.of("trip.xlsx keep"), actions(preview));
+        assertEquals(List.of("trip.xlsx rewrite"), actions(preview));
         assertEquals(
-                JsonObject.of("places", 2, "skipped", 1),
-                preview.getJsonArray("files").getJsonObject(0).getJsonObject("contents"));
+                JsonObject.of("skipped", 1),
+                preview.getJsonArray("files").getJsonObject(0).getJsonObject("losses"));
     }
 
     @Test

@@ -266,7 +266,7 @@ class ItemRemovalIT {
         assertTrue(Files.exists(stored(photo("2016-01-02"))));
 
         List<String> ids = gallery("2016-01-03", "id");
-        assertEquals(List.of("keep"), column(change("delete", ids), "files", "action"));
+        assertEquals(List.of("keep"), column(change("delete", ids, "originals", "keep"), "files", "action"));
         assertEquals(List.of("remove"), column(change("delete", ids, "originals", "drop"), "files", "action"));
         Await.until("the archive is deleted", () -> !Files.exists(stored(archive)));
         assertFalse(Files.exists(stored(photo("2016-01-03"))));

@@ -104,7 +104,7 @@ class RemovalPageIT extends BrowserTestCase {
             session.awaitText("No people yet");
 
             session.go("#/mail").awaitText("Honey").click();
-            delete(session, "Your own file still contains it.");
+            delete(session, "Your own file still contains the deleted data.");
             assertThat(session.page).hasURL(Pattern.compile("#/mail$"));
         }
     }

@@ -72,7 +72,7 @@ class SelectCommandIT {
                 assertEquals(300, DatabaseContent.number(database, "select count(*) from item"));
                 assertEquals(
                         300, DatabaseContent.number(database, "select count(*) from item where body like 'Pear%'"));
-                assertPrints(0, "your own file contains some", program.run("select", "delete", id, "--yes"));
+                assertPrints(0, "Your own file, which the lake never", program.run("select", "delete", id, "--yes"));
             }
         }
     }

@@ -180,7 +180,7 @@ class SelectionIT {
                 List.of("Your hotel invoice", "Invoice for a stove", "Hotelier", "After the preview"), listSubjects());
         String path = "/api/selections/" + selection.getString("id");
         assertEquals(
-                List.of("WhatsApp Chat with Campers.txt keep", "mail.mbox keep"),
+                List.of("WhatsApp Chat with Campers.txt rewrite", "mail.mbox rewrite"),
                 ApiAccount.list(api.get(path + "/files"), "files", "name", "action"));
         assertEquals("selection-deleted", problem(400, api.send("POST", path + "/restore", "")));
 

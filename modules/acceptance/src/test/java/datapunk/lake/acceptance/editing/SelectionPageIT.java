@@ -91,13 +91,10 @@ class SelectionPageIT extends BrowserTestCase {
             session.byTestId("delete-selection").click();
             assertThat(dialog.locator("h2")).hasText("Delete 8 items permanently?");
             assertThat(session.byTestId("selection-files")).containsText("mail.mbox");
+            assertThat(session.byTestId("selection-files")).containsText("is rewritten without the deleted data");
             session.checkPage("selection-delete");
-            dialog.getByTestId("confirm").click();
-            assertThat(dialog.locator("h2")).hasText("Deleted: 8 items.");
-            assertThat(session.byTestId("selection-files")).containsText("This upload is kept and still contains some");
-            assertThat(session.byTestId("selection-files")).not().containsText("people.vcf");
-            session.checkPage("selection-remaining");
             session.byTestId("drop-originals").check();
+            assertThat(session.byTestId("selection-files")).containsText("This upload is removed.");
             dialog.getByTestId("confirm").click();
             assertThat(dialog).isHidden();
             assertThat(session.byTestId("person")).isHidden();

@@ -58,17 +58,19 @@ class OriginalsIT {
     }
 
     @Test
-    void anUploadedFileThatHoldsWhatWasDeletedForGoodIsDeletedToo() throws IOException, InterruptedException {
+    void anUploadedFileThatHoldsWhatWasDeletedForGoodIsReplaced() throws IOException, InterruptedException {
         try (var lake = LakeUnderTest.fresh(folder)) {
             lake.awaitEnd(load(lake, true));
             JsonObject summary = lake.client.summary();
             Instant first = Instant.parse(summary.getString("first"));
             Instant last = Instant.parse(summary.getString("last"));
-            JsonObject deleted = lake.client.delete(first, last);
-            assertEquals(
-                    List.of("Records.json"), deleted.getJsonArray("originals").getList());
+            lake.client.delete(first, last);
             assertEquals(1, lake.client.summary().getLong("fixes"));
             Await.until("the original is deleted", () -> originals().isEmpty());
+            List<Path> rewritten = ChangingFolder.list(folder.resolve("uploads/1")).stream()
+                    .filter(Files::isRegularFile)
+                    .toList();
+            assertEquals(1, Files.readAllLines(rewritten.getFirst()).size());
 
             JsonObject again = lake.awaitEnd(load(lake, false));
             JsonObject file = again.getJsonArray("files").getJsonObject(0);
@@ -80,7 +82,7 @@ class OriginalsIT {
             JsonObject kept = lake.awaitEnd(load(lake, true));
             assertTrue(
                     kept.getString("message")
-                            .contains("Removed because they contained points that you deleted: Records.json."),
+                            .contains("The lake's copy loses the points that you deleted: Records.json."),
                     kept::encodePrettily);
             Await.until("the original is deleted again", () -> originals().isEmpty());
         }

@@ -186,7 +186,7 @@ class SharedOriginalsIT {
             Path usb = Files.createDirectory(folder.resolve("usb"));
             var backups = new LakeBackups(config("second"), (_, _) -> {});
             var copy = new ByteArrayOutputStream();
-            backups.write(backups.places().orderManual(new BackupFolder(usb)))
+            backups.write(backups.places().orderManual(new BackupFolder(usb)), _ -> {})
                     .copyShared(ListedFile.stored("1/" + hash, 0, ""), copy, _ -> {});
             assertArrayEquals(Files.readAllBytes(records), copy.toByteArray());
             JsonObject summary = second.client.summary();

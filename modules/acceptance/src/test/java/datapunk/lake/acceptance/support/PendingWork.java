@@ -60,6 +60,9 @@ public record PendingWork(TestDatabase database, int account, Function<String, J
                 union select 'map' from pending natural join asked
                 union select 'timeline' from timeline natural join asked where due is not null
                 union select 'originals' from original_lock natural join asked where deleting
+                union select 'rewrites' from upload_rewrite natural join asked where state = 'waiting' and problem is null
+                union select 'originals' from import i natural join asked, jsonb_array_elements(i.given) g
+                    where i.dropped <> '{}' and original_key(g) = any (i.dropped)
                 union select 'imports' from import natural join asked
                       where status in ('queued', 'running', 'waiting') and (cancelled or not paused)
                 union select 'consumers' from consumer c natural join asked

@@ -20,8 +20,7 @@ import picocli.CommandLine.Spec;
         name = "delete",
         description = {
             "Permanently delete your location data for part of a day. Later imports skip it.",
-            "An uploaded file that contains these points is"
-                    + " removed if it holds only location data, and kept otherwise."
+            "An uploaded file that contains these points is rewritten without them. Your own files are never changed."
         })
 final class DeleteCommand implements Callable<Integer> {
     @Mixin
@@ -36,7 +35,7 @@ final class DeleteCommand implements Callable<Integer> {
     @Mixin
     private LocalPeriod arguments = new LocalPeriod();
 
-    @Option(names = "--keep-originals", description = "Keep all uploaded files, even if they contain the points.")
+    @Option(names = "--keep-originals", description = "Keep the uploaded files as they are, with the points.")
     private boolean keepOriginals;
 
     @Option(

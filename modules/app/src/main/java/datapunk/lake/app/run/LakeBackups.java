@@ -11,6 +11,7 @@ import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.Progress;
 import datapunk.lake.backup.account.AccountChoice;
 import datapunk.lake.backup.account.AccountRestore;
+import datapunk.lake.backup.files.DeletedData;
 import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.files.UnreadableException;
 import datapunk.lake.backup.key.KeyFile;
@@ -25,6 +26,7 @@ import datapunk.lake.backup.restore.BackupVerifier;
 import datapunk.lake.backup.write.BackupOrder;
 import datapunk.lake.backup.write.BackupWriter;
 import datapunk.lake.bus.backup.BackupApi;
+import datapunk.lake.bus.backup.BackupStatus;
 import datapunk.lake.cluster.setup.Secrets;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.objects.StoreException;
@@ -45,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** Backups and restorations that a person asks for. */
@@ -70,10 +73,11 @@ public final class LakeBackups {
         return config.backupPlaces();
     }
 
-    /** Writes a backup, whether the lake is running or not. */
-    public Backup write(BackupOrder order) throws IOException {
+    /** Writes a backup, whether the lake is running or not, and counts the files in it that have deleted data. */
+    public Backup write(BackupOrder order, LongConsumer uncleaned) throws IOException {
         Backup written = withDatabase(lake -> {
-            Backup backup = new BackupWriter(lake, order, progress).write();
+            Backup backup = whileCleaning(lake, () -> new BackupWriter(lake, order, progress).write());
+            uncleaned.accept(DeletedData.read(lake.database()).stuck());
             BackupEntries.add(lake.database());
             copyRemovalLog(lake, backup);
             return backup;
@@ -98,6 +102,18 @@ public final class LakeBackups {
                     e);
         } catch (SQLException e) {
             throw database.explain(e);
+        }
+    }
+
+    /** A backup waits for deleted data to leave the kept files, which needs a running lake. */
+    private Backup whileCleaning(BackedUpLake lake, Supplier<Backup> backup) {
+        if (!DeletedData.needsStart(lake.database())) {
+            return backup.get();
+        }
+        progress.at(BackupStatus.Step.WAITING, "starting the lake to take deleted data out of its files", 0, 0);
+        try (var _ =
+                RunningLake.start(config.onPort(0), StartMode.TEMPORARY, Version.text(), new StepPrinter(_ -> {}))) {
+            return backup.get();
         }
     }
 

@@ -92,13 +92,14 @@ public final class BackupWriter {
         BackupTarget target = order.target();
         requireApart(target);
         try (var session = target.open(lake.data());
-                var scratch = Scratch.create(lake.data().resolve("tmp"), 0, "a backup")) {
+                var scratch = Scratch.create(lake.data().resolve("tmp"), 0, "a backup");
+                var clean = new CleanSnapshot(lake.database())) {
             awaitLocatedFiles();
             var cover =
                     new Cover(Instant.now(), order.reason(), lake.version(), BuildCommit.read(), protection.keyId());
             String name = findUnusedName(target.names(), cover.made());
             Path staged = session.stage(name);
-            Manifest manifest = fill(staged, scratch.path(), cover);
+            Manifest manifest = fill(staged, scratch.path(), cover, clean);
             var sent = new AtomicLong();
             session.publish(
                     staged,
@@ -167,7 +168,8 @@ public final class BackupWriter {
         return name;
     }
 
-    private Manifest fill(Path staged, Path scratch, Cover cover) throws IOException, SQLException {
+    private Manifest fill(Path staged, Path scratch, Cover cover, CleanSnapshot clean)
+            throws IOException, SQLException {
         var files = new FileSection(lake, order, scratch);
         var shared = new SharedFiles(order.target().store(), protection);
         Path dump = (protection.isEncrypted() ? scratch : staged).resolve(Backup.DATABASE);
@@ -179,6 +181,7 @@ public final class BackupWriter {
                 var dumping = new OrderedWork<Map<String, BackupFile>>(
                         dumpFiles::putAll,
                         () -> progress.at(Step.DATABASE, "dumping the database", DurableFiles.size(dump), 0))) {
+            clean.begin(connection, progress);
             snapshot = takeSnapshot(connection);
             files.note(new ServedFiles(connection));
             long dumpBytes = (long) (snapshot.bytes() * SHARE);
@@ -239,8 +242,6 @@ public final class BackupWriter {
     }
 
     private Snapshot takeSnapshot(Connection connection) throws SQLException {
-        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-        connection.setReadOnly(true);
         return new Snapshot(
                 connection.getMetaData().getDatabaseMajorVersion(),
                 LakeContents.read(connection),

@@ -88,6 +88,10 @@ public final class IngestApi {
     /** Uploaded originals of an account have been deleted. */
     public static final Topic<OriginalsDeleted> ORIGINALS_DELETED = new Topic<>("ingest.originals.deleted");
 
+    /** Rewrites the kept files of an account that contain deleted data and are due, and deletes the released ones. */
+    public static final Call<RewriteFiles, FilesRewritten> REWRITE =
+            new Call<>("ingest.files.rewrite", Duration.ofDays(2));
+
     /** Tells this process's imports of a deleted account to stop, without waiting for them. */
     public static final Call<PurgeApi.ForAccount, PurgeApi.Remains> PURGE =
             new Call<>("ingest.account.purge", Duration.ofSeconds(10));
@@ -96,6 +100,12 @@ public final class IngestApi {
 
     /** Whose originals have been deleted. */
     public record OriginalsDeleted(Owner owner) implements BusMessage {}
+
+    /** Asks to rewrite the files of an account. */
+    public record RewriteFiles(Owner owner) implements BusMessage {}
+
+    /** Whether any file was handled, and whether others wait for their turn. */
+    public record FilesRewritten(boolean any, boolean hasWaiting) implements BusMessage {}
 
     /**
      * Asks for an import.

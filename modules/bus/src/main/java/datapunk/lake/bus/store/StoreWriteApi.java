@@ -95,11 +95,13 @@ public final class StoreWriteApi {
      * @param kept whether it is an uploaded original, {@code …/ACCOUNT/SHA-256}, which the lake keeps and deletes
      * @param bytes size of an original or an object, else -1 @param modified of an object or a copied file, UTC milliseconds, else 0
      * @param from the path or URL from which the lake has copied an original, else empty
+     * @param identity the SHA-256 that an original had before it was rewritten without deleted data, else empty
      */
-    public record InputPath(String path, String name, boolean kept, long bytes, long modified, String from) {
+    public record InputPath(
+            String path, String name, boolean kept, long bytes, long modified, String from, String identity) {
         /** A file that the lake has not copied. */
         public InputPath(String path, String name, boolean kept, long bytes, long modified) {
-            this(path, name, kept, bytes, modified, "");
+            this(path, name, kept, bytes, modified, "", "");
         }
 
         /** A file of unknown size. */

@@ -102,6 +102,12 @@ public final class Zip {
         return Optional.empty();
     }
 
+    /** The bytes of an entry, which are checked at their end. The inflater is freed by its cleaner. */
+    static InputStream openEntry(SteadyFile file, ZipDirectory directory, ZipDirectory.Entry entry) throws IOException {
+        var zip = new Zip(file, directory);
+        return new ChecksumInputStream(zip.plain(entry, zip.decompressor, _ -> {}), entry.crc(), entry.size());
+    }
+
     /** Passes the entries with selected names to the visitor, and unpacks no others. Can be called once. */
     public void readSelected(Predicate<String> names, UnpackGuard guard, EntryVisitor visitor) throws IOException {
         ZipDirectory.Entries entries = directory.entries();

@@ -21,13 +21,13 @@ final class ZipDirectory {
     /** Begins the header that stands before the content of an entry. */
     static final int LOCAL_HEADER = 0x04034b50;
 
-    private static final int END = 0x06054b50;
-    private static final int END_LENGTH = 22;
+    static final int END = 0x06054b50;
+    static final int END_LENGTH = 22;
     private static final int MAX_COMMENT = 65_535;
-    private static final int END64 = 0x06064b50;
-    private static final int END64_LENGTH = 56;
-    private static final int LOCATOR64 = 0x07064b50;
-    private static final int LOCATOR64_LENGTH = 20;
+    static final int END64 = 0x06064b50;
+    static final int END64_LENGTH = 56;
+    static final int LOCATOR64 = 0x07064b50;
+    static final int LOCATOR64_LENGTH = 20;
     private static final int HEADER = 0x02014b50;
     private static final int HEADER_LENGTH = 46;
     private static final long MAX_INT = 0xffff_ffffL;
@@ -199,6 +199,15 @@ final class ZipDirectory {
                 throw new EOFException("an entry extends past the end of the directory");
             }
             return true;
+        }
+
+        /** The bytes of the current entry in the directory. */
+        byte[] copyRecord() {
+            int length = number(28) + number(30) + number(32);
+            return ByteBuffer.allocate(HEADER_LENGTH + length)
+                    .put(header.array())
+                    .put(rest, 0, length)
+                    .array();
         }
 
         private int number(int offset) {

@@ -7,6 +7,7 @@ import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.export.ExportLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ public final class LakeExportReader implements FormatReader {
 
     @Override
     public String format() {
-        return "lake-export";
+        return ExportLayout.FORMAT;
     }
 
     @Override

@@ -5,6 +5,8 @@ import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.ContentVisitor.ContentInfo;
+import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.ExportFiles;
 import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.FormatReader;
@@ -13,7 +15,6 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.StatementOptions.Column;
 import datapunk.lake.formats.crash.CrashGuard;
-import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.ingest.marks.ImportMarks;
 import datapunk.lake.ingest.source.InputFile;
 import datapunk.lake.ingest.statement.StatementMappings;
@@ -168,8 +169,7 @@ final class ImportVisitor implements ContentVisitor {
 
     @Override
     public boolean isRemovedDocument(String path, long size, ContentHead head) {
-        Set<UUID> removed = lines.marks().readSummary().documents();
-        return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
+        return lines.marks().isRemovedDocument(path, size, head);
     }
 
     @Override

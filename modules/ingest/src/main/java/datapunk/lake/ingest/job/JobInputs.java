@@ -53,17 +53,12 @@ final class JobInputs {
 
     /** Opens the input with this name in the same folder, if there is exactly one. */
     private Optional<InputStream> openBeside(InputPath input, String name) throws IOException {
-        String origin = InputSource.getOrigin(input);
-        String wanted = origin.substring(0, origin.lastIndexOf('/') + 1) + name;
-        List<InputPath> found = inputs.stream()
-                .filter(other -> InputSource.getOrigin(other).equals(wanted))
-                .distinct()
-                .toList();
-        if (found.size() != 1) {
+        Optional<InputPath> found = InputSource.findBeside(inputs, input, name);
+        if (found.isEmpty()) {
             return Optional.empty();
         }
         // An open file stays readable when its temporary copy is deleted.
-        try (LocalCopy copy = fetch(found.getFirst(), new ProgressEstimator(0))) {
+        try (LocalCopy copy = fetch(found.get(), new ProgressEstimator(0))) {
             return FileWalker.openRegular(copy.path());
         }
     }

@@ -4,10 +4,12 @@ import datapunk.lake.bus.store.removal.MarkApi;
 import datapunk.lake.bus.store.removal.MarkApi.Candidates;
 import datapunk.lake.bus.store.removal.MarkApi.ContentRead;
 import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.FilePass;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.ConversationNames;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Owner;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,12 @@ public final class ImportMarks {
             summary = store.ask(MarkApi.SUMMARY, new MarkApi.Account(owner));
         }
         return summary;
+    }
+
+    /** Whether the user has hidden or deleted a file as a document. */
+    public boolean isRemovedDocument(String path, long size, ContentHead head) {
+        Set<UUID> removed = readSummary().documents();
+        return !removed.isEmpty() && removed.contains(DocumentReader.computeId(path, size, head));
     }
 
     /** Notes a content that is going to be read, with the value of each option that its reader supports. */

@@ -6,7 +6,7 @@ import datapunk.lake.bus.Call;
 import java.util.concurrent.CompletionException;
 
 /** Blocking calls over the bus. */
-final class Calls {
+public final class Calls {
     private Calls() {}
 
     /**
@@ -14,7 +14,7 @@ final class Calls {
      *
      * @throws datapunk.lake.bus.FaultException when there is none
      */
-    static <Q extends BusMessage, A extends BusMessage> A ask(Bus bus, Call<Q, A> call, Q request) {
+    public static <Q extends BusMessage, A extends BusMessage> A ask(Bus bus, Call<Q, A> call, Q request) {
         try {
             return bus.ask(call, request)
                     .toCompletionStage()

@@ -33,7 +33,10 @@ public record FolderIdentity(OpenImport request, Function<FindFolder, UUID> find
                 .filter(input -> !input.kept() && input.name().startsWith(folder))
                 .toList();
         if (files.isEmpty()) {
-            return listing;
+            // The folder keeps its ID if the lake has taken deleted data out of it since.
+            return request.reread().isEmpty()
+                    ? listing
+                    : findEarlier.apply(new FindFolder(request.owner(), request.id(), listing, line, "", 0));
         }
         var location = new Sha256();
         long lastChange = 0;

@@ -5,6 +5,7 @@ import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.formats.crash.CrashGuard;
+import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.model.hash.Sha256;
 import java.io.File;
 import java.io.IOException;
@@ -67,7 +68,8 @@ public final class InputFile {
     }
 
     /**
-     * The id of a content: the same bytes have the same id, whatever the name of the file.
+     * The id of a content: the same bytes have the same id, whatever the name of the file. They keep it when the
+     * lake rewrites the file without deleted data.
      *
      * @param contentPath path as the {@link ContentVisitor} gets it
      * @throws IOException when the file cannot be opened, or when it is a kept original that is not what it was
@@ -88,7 +90,7 @@ public final class InputFile {
         if (input.kept() && !input.path().endsWith(HexFormat.of().formatHex(hash))) {
             throw new IOException("The stored copy of this file is damaged. Import the file again.");
         }
-        return hash;
+        return input.identity().isEmpty() ? hash : HexFormat.of().parseHex(input.identity());
     }
 
     /**
@@ -131,7 +133,8 @@ public final class InputFile {
     }
 
     private UUID id(Sha256 file, String contentPath) {
-        return file.add(contentPath.startsWith(name) ? contentPath.substring(name.length()) : contentPath)
+        String inside = contentPath.startsWith(name) ? contentPath.substring(name.length()) : contentPath;
+        return file.add(input.identity().isEmpty() ? inside : ExportLayout.withoutSuffix(inside))
                 .id();
     }
 

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -83,6 +84,17 @@ public record InputSource(FileStores stores) {
     /** Where the user has an input. Uploads are stored under their hashes, so only their names tell which belong together. */
     public static String getOrigin(InputPath input) {
         return !input.kept() ? input.path() : input.from().isEmpty() ? input.name() : input.from();
+    }
+
+    /** The input with this name in the folder of another one, if there is exactly one. */
+    public static Optional<InputPath> findBeside(List<InputPath> inputs, InputPath input, String name) {
+        String origin = getOrigin(input);
+        String wanted = origin.substring(0, origin.lastIndexOf('/') + 1) + name;
+        List<InputPath> found = inputs.stream()
+                .filter(other -> getOrigin(other).equals(wanted))
+                .distinct()
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     /** The origins of those inputs that are not read beside each other: objects in buckets, and files that the lake has copied. */

@@ -8,6 +8,7 @@ import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Measurement;
 import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.Observation;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.hash.KnownDevice;
@@ -64,6 +65,27 @@ public final class Transformer {
                 devices,
                 secrets.without(batch.rejects()),
                 secrets.takeCount());
+    }
+
+    /** The observation that a record states. The name of its device is added to {@code devices}. */
+    public Observation toObservation(SourceRecord record, Map<Long, String> devices) {
+        return switch (record) {
+            case PositionRecord position -> {
+                noteDevice(position.device(), devices);
+                yield fixMapper.toFix(secrets.without(position));
+            }
+            case MeasurementRecord measurement -> {
+                noteDevice(measurement.device(), devices);
+                yield toMeasurement(measurement);
+            }
+            case ItemRecord item -> toItem(item);
+        };
+    }
+
+    private void noteDevice(@Nullable String tag, Map<Long, String> devices) {
+        if (tag != null && deviceIds.of(tag) != Fix.NO_DEVICE) {
+            devices.computeIfAbsent(deviceIds.of(tag), _ -> KnownDevice.label(tag));
+        }
     }
 
     /** The item that a record states. */

@@ -130,6 +130,7 @@ public final class Copies {
                 unsaved(owner).stream().filter(Unsaved::reachable).toList();
         for (Unsaved upload : uploads) {
             Source source = upload.source();
+            catalogue.write("remove_succeeded", owner.shard(), source.id(), source.key());
             if (workspace.sources().find(source.path(), source.key()).isPresent()) {
                 var result =
                         new SourceCopy(workspace, owner, source, upload.previews() ? Mode.PREVIEWS : Mode.SAVE).run();

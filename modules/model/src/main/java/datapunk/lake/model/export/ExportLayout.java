@@ -9,6 +9,9 @@ public final class ExportLayout {
     /** The format version. Raise it for any change that an earlier reader would misread. */
     public static final int VERSION = 1;
 
+    /** The format of exported records in an import report. */
+    public static final String FORMAT = "lake-export";
+
     /** The only field of the first and the last line of each file. */
     public static final String FRAME = "lake_export";
 
@@ -41,10 +44,23 @@ public final class ExportLayout {
             "source",
             "device_name");
 
+    /** Ends the name of the records that have taken the place of a file with deleted data. */
+    public static final String REMAINDER = ".lake.ndjson";
+
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}\\\\:*?\"<>|]");
     private static final Pattern ESCAPED = Pattern.compile("%([01][0-9A-F]|2[2A]|3[ACEF]|5C|7[CF])");
 
     private ExportLayout() {}
+
+    /** What to append to the name of a file that is replaced by its remaining records. */
+    public static String chooseSuffix(String name) {
+        return name.endsWith(".ndjson") ? "" : REMAINDER;
+    }
+
+    /** The name of the file whose place these remaining records have taken. */
+    public static String withoutSuffix(String name) {
+        return name.endsWith(REMAINDER) ? name.substring(0, name.length() - REMAINDER.length()) : name;
+    }
 
     /** Escapes what some systems forbid in a file name. It can be undone, because a document's ID depends on its name. */
     public static String escapeName(String name) {

@@ -128,7 +128,8 @@ public final class Schema {
             "V113_automatic_rereads",
             "V114_removal_log",
             "V115_deleted_notes",
-            "V116_removal_holds");
+            "V116_removal_holds",
+            "V117_rewritten_files");
 
     private Schema() {}
 

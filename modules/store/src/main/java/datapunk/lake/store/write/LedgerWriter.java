@@ -317,6 +317,7 @@ final class LedgerWriter {
             new AffectedFiles(connection, shard).ofImport(close.id(), periods);
             new DeletedItems(connection, shard).recordAttachments(close.id());
             statements.update("links_unshare_chat_files", shard, close.id(), shard);
+            statements.update("lines_carry", shard, close.id());
         }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.SelectableKind;
+import datapunk.lake.model.export.ExportLayout;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * @param partial whether the content is damaged
  * @param records number of records committed, with rejects
  * @param rejectsDue whether records that were rejected for lying in the future lie there no more
- * @param observations accepted records by kind
+ * @param observations accepted records by kind, without those that were cut out of the kept file since
  * @param declined version of a newer reader that stated less and was not accepted
  * @param running whether an import that has not ended writes to it
  * @param without kinds that it leaves out: of a complete reading those that its content holds, else all that its import
@@ -28,6 +29,8 @@ import java.util.stream.Collectors;
  * @param settings the read options and masking rules that were applied
  * @param masked number of masked values, if they were counted
  * @param selectable the kinds by which its records are left out or removed
+ * @param isRewritten whether the lake has taken deleted data out of its copy of the content
+ * @param isFinal whether only the remaining records are left of that copy
  */
 record Reading(
         UUID id,
@@ -44,7 +47,9 @@ record Reading(
         long leftOut,
         ReadSettings settings,
         OptionalLong masked,
-        Set<SelectableKind> selectable) {
+        Set<SelectableKind> selectable,
+        boolean isRewritten,
+        boolean isFinal) {
 
     /** Whether it is the reading of an import that leaves out these kinds: it has everything else, and none of them. */
     boolean leavesOut(Set<SelectableKind> unwanted) {
@@ -58,6 +63,10 @@ record Reading(
 
     /** Whether a reader of this version would find no more in the content than this complete reading did. */
     boolean suffices(ReaderVersion version, boolean acceptFewer) {
+        if (isRewritten && declined.filter(version::equals).isEmpty()) {
+            // The bytes are either the lake's copy or the user's file, which has more.
+            return isFinal && version.format().equals(ExportLayout.FORMAT);
+        }
         if (declined.filter(version::equals).isPresent()) {
             return !acceptFewer;
         }

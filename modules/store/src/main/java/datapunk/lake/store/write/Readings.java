@@ -63,7 +63,9 @@ final class Readings {
                     row.getLong(15),
                     new ReadSettings(StoredJson.options(row.getString(16)), row.getInt(17), row.getInt(18), false),
                     row.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(19)),
-                    KindCodes.of(row.getArray(20))));
+                    KindCodes.of(row.getArray(20)),
+                    row.getBoolean(21),
+                    row.getBoolean(22)));
         });
         return readings;
     }

@@ -72,15 +72,21 @@ record Repairs(WriteConnections connections, StoreWriter writer, boolean hint) {
     }
 
     private Step<Replayed> replayPeriod(Connection connection, Owner owner) throws SQLException {
-        Optional<DeletedTime> period = new Statements(connection, Repairs.class)
+        record Period(DeletedTime time, boolean keepsOriginals) {}
+        Optional<Period> period = new Statements(connection, Repairs.class)
                 .query("replay_period", owner.shard())
-                .first(row -> new DeletedTime(
-                        row.getLong(1),
-                        row.getLong(2),
-                        Optional.ofNullable(row.getString(3)).map(ZoneId::of)));
+                .first(row -> new Period(
+                        new DeletedTime(
+                                row.getLong(1),
+                                row.getLong(2),
+                                Optional.ofNullable(row.getString(3)).map(ZoneId::of)),
+                        row.getBoolean(4)));
         return new Step<>(
                 new Replayed(period.isPresent()),
-                period.isPresent() ? new Deletion(connection, owner, period.get(), hint).repeat() : Optional.empty());
+                period.isPresent()
+                        ? new Deletion(connection, owner, period.get().time(), hint)
+                                .repeat(period.get().keepsOriginals())
+                        : Optional.empty());
     }
 
     private Step<Replayed> replayKinds(Connection connection, Owner owner) throws SQLException {

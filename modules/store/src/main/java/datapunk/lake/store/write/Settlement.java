@@ -41,6 +41,9 @@ final class Settlement {
         List<Reading> now = readings.of(content);
         Reading ended =
                 now.stream().filter(r -> r.id().equals(reading)).findFirst().orElseThrow();
+        if (now.stream().anyMatch(Reading::isRewritten)) {
+            statements.update("reading_rewritten", shard, reading);
+        }
         for (Reading earlier : now) {
             if (earlier.id().equals(ended.id()) || earlier.running()) {
                 continue;

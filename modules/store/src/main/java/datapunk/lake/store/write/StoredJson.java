@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The JSON columns of the ledger's tables. */
-final class StoredJson {
+public final class StoredJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private StoredJson() {}
 
     /** An object of numbers, keys in order. */
-    static String counts(Map<String, Long> counts) {
+    public static String counts(Map<String, Long> counts) {
         return written(json -> {
             json.writeStartObject();
             for (var entry : new TreeMap<>(counts).entrySet()) {
@@ -57,7 +57,7 @@ final class StoredJson {
     }
 
     /** Reads what {@link #options(Map)} wrote. */
-    static Map<String, String> options(String text) {
+    public static Map<String, String> options(String text) {
         Map<String, String> options = new TreeMap<>();
         try (JsonParser json = FACTORY.createParser(text)) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -89,6 +89,9 @@ final class StoredJson {
                 if (!g.from().isEmpty()) {
                     json.writeStringField("from", g.from());
                 }
+                if (!g.identity().isEmpty()) {
+                    json.writeStringField("identity", g.identity());
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -96,12 +99,13 @@ final class StoredJson {
     }
 
     /** Reads what {@link #inputs(List)} wrote. */
-    static List<InputPath> inputs(String text) {
+    public static List<InputPath> inputs(String text) {
         List<InputPath> inputs = new ArrayList<>();
         try (JsonParser json = FACTORY.createParser(text)) {
             String path = "";
             String name = "";
             String from = "";
+            String identity = "";
             boolean kept = false;
             long bytes = -1;
             long modified = 0;
@@ -110,6 +114,8 @@ final class StoredJson {
                     path = json.getText();
                 } else if (token == JsonToken.VALUE_STRING && "from".equals(json.currentName())) {
                     from = json.getText();
+                } else if (token == JsonToken.VALUE_STRING && "identity".equals(json.currentName())) {
+                    identity = json.getText();
                 } else if (token == JsonToken.VALUE_STRING) {
                     name = json.getText();
                 } else if (token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE) {
@@ -119,7 +125,8 @@ final class StoredJson {
                 } else if (token == JsonToken.VALUE_NUMBER_INT) {
                     modified = json.getLongValue();
                 } else if (token == JsonToken.END_OBJECT) {
-                    inputs.add(new InputPath(path, name, kept, bytes, modified, from));
+                    inputs.add(new InputPath(path, name, kept, bytes, modified, from, identity));
+                    identity = "";
                     from = "";
                     bytes = -1;
                     modified = 0;

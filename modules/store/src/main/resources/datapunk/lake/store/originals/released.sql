@@ -7,6 +7,7 @@ where i.given @> '[{"kept": true}]' and i.place in ('', ?, ?) and (g ->> 'kept')
   and (i.status = 'undone' or not i.keep or i.dropped <> '{}')
   and case when i.status = 'undone' then true
            when not i.keep or original_key(g) = any (i.dropped) then original_key(g) not in (select key from media_unsaved())
+               and (not i.keep or pg_try_advisory_xact_lock(backup_lock()))
       end
 union
 (select shard_key, null, key from original_lock

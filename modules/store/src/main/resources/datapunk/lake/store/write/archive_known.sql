@@ -20,7 +20,7 @@ with asked as (
           where e.shard_key = l.shard_key and e.import_id = l.import_id
             and (e.ordinal = l.ordinal or starts_with(e.path, l.path || '!/'))
             and (e.path ~ 'deleted-file-[0-9]+$' or e.status <> 'done' or e.read_again is not null or er.complete is not true or er.partial or er.due < now()
-                   or er.lacks_attachments
+                   or er.lacks_attachments or er.cut is not null
                    or er.records > 0 and er.masking <> q.masking
                    or er.without <> array(select k from unnest(q.without) k
                                           where selected_counts(er.observations, er.elements) -> stored_kind(k) is not null order by k)))

@@ -6,7 +6,15 @@ with lines as (
            i.id = (select replaces from import where shard_key = a.shard and id = a.import_id) as is_reread
     from (values (?::int, ?::uuid, ?::uuid, ?::uuid, ?::text, ?::text, mail_time(?::bigint)))
          a(shard, import_id, first_id, last_id, line, file, changed)
-    join reading r on r.shard_key = a.shard and r.content between a.first_id and a.last_id
+    cross join lateral (
+        select id from reading where shard_key = a.shard and content between a.first_id and a.last_id
+        union
+        -- An uploaded folder (without a file in place) has other files once the lake has taken deleted data out of it.
+        select c.id
+        from import b
+        join import_file e on e.shard_key = b.shard_key and e.import_id = b.replaces and e.path = a.line
+        join reading c on c.shard_key = e.shard_key and c.id = e.reading_id and c.cut is not null
+        where a.file = '' and b.shard_key = a.shard and b.id = a.import_id) r
     join import_file l on l.shard_key = a.shard and l.reading_id = r.id and l.status <> 'undone'
     join import i on i.shard_key = a.shard and i.id = l.import_id
 )

@@ -9,3 +9,5 @@ select i.sample,
                where o.shard_key = i.shard_key and o.replaces = i.id and o.status in ('queued', 'running', 'waiting')),
        i.without, i.options, i.options_path, i.dropped <> '{}' as dropped, i.connection
 from import i where i.shard_key = ? and i.id = ?
+-- A rewrite must not release the files that this returns.
+for share of i

@@ -14,7 +14,7 @@ cross join lateral (
            r.due < now() and is_untried
     from (select (r.declined_reader, r.declined_rules) is distinct from (v.reader, q.rules)) d(is_untried)
 ) c(by_reader, is_due)
-where r.shard_key = ? and l.import_id between ? and ? and (r.complete or r.head is not null)
+where r.shard_key = ? and l.import_id between ? and ? and (r.complete or r.head is not null) and not r.is_final
   and (c.by_reader or c.is_due
        or r.records > 0 and r.masking <> q.masking and r.declined is null
           and case when r.masking <= 0 then true

@@ -7,7 +7,8 @@ select i.id, import_inputs.given,
        case when i.attempt = a.versions then i.attempt_skipped end,
        coalesce(latest.status = 'failed', false),
        coalesce(latest.status in ('queued', 'running', 'waiting'), false),
-       array(select g ->> 'name' from jsonb_array_elements(i.given) g where i.dropped <> '{}' and original_key(g) = any (i.dropped))
+       array(select g ->> 'name' from jsonb_array_elements(i.given) g where i.dropped <> '{}' and original_key(g) = any (i.dropped)
+             except select g ->> 'name' from jsonb_array_elements(import_inputs.given) g)
 from (values (?::text, ?::int, ?::uuid[])) a(versions, shard, ids)
 join import i on i.shard_key = a.shard and i.id = any (a.ids)
 cross join lateral (

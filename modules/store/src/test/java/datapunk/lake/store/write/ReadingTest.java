@@ -33,7 +33,9 @@ class ReadingTest {
                 0,
                 ReadSettings.NONE,
                 OptionalLong.empty(),
-                Set.of(ObservationKind.FIX));
+                Set.of(ObservationKind.FIX),
+                false,
+                false);
     }
 
     @Test
@@ -77,7 +79,9 @@ class ReadingTest {
                 0,
                 ReadSettings.NONE,
                 OptionalLong.empty(),
-                Set.of());
+                Set.of(),
+                false,
+                false);
         assertTrue(declined.suffices(NEW, false));
         assertFalse(declined.suffices(NEW, true));
     }
@@ -100,7 +104,9 @@ class ReadingTest {
                 0,
                 ReadSettings.NONE,
                 OptionalLong.empty(),
-                Set.of());
+                Set.of(),
+                false,
+                false);
         assertTrue(reading(OLD, true, 5).suffices(stricter, false));
         assertFalse(rejected.suffices(stricter, false));
     }

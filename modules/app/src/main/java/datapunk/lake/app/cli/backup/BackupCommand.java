@@ -158,7 +158,7 @@ public final class BackupCommand implements Callable<Integer> {
                 .filter(_ -> places.keys().findConfirmed().isEmpty());
         unconfirmed.ifPresent(shown -> BackupText.sayKey(shown, false, out));
 
-        Backup backup = backups.write(order);
+        Backup backup = backups.write(order, files -> BackupText.sayUncleaned(files, out));
         BackupText.sayWritten(backup, (double) (System.nanoTime() - begun) / 1e9, places.data(), out);
         JsonObject result = BackupText.json(backup);
         unconfirmed.ifPresent(shown -> result.put("recoveryKey", shown.text()));

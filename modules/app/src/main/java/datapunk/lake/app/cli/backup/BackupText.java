@@ -64,6 +64,13 @@ public final class BackupText {
         sayGaps(inventory, out);
     }
 
+    static void sayUncleaned(long files, Terminal out) {
+        if (files > 0) {
+            out.say("The backup has " + TextFormat.number(files, "file") + " with deleted data, which the lake cannot"
+                    + " rewrite now. Resume any paused import, and see: " + CommandName.with("status"));
+        }
+    }
+
     /** Says what a backup does not have. */
     static void sayGaps(Inventory inventory, Terminal out) {
         Inventory.Folders folders = inventory.folders();

@@ -1,7 +1,7 @@
 package datapunk.lake.app.cli.items;
 
+import datapunk.lake.app.output.AffectedFileText;
 import datapunk.lake.app.output.AttachmentsText;
-import datapunk.lake.app.output.DeletionText;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
@@ -56,8 +56,7 @@ final class ItemsText {
     static List<String> deleted(JsonObject reply, boolean done) {
         Stream<String> items =
                 objects(reply, "items").map(item -> (done ? "Deleted: " : "Will be deleted: ") + describe(item));
-        Stream<String> files = objects(reply, "files")
-                .map(file -> TextFormat.printable(file.getString("name")) + ": " + action(file, done));
+        Stream<String> files = objects(reply, "files").flatMap(file -> AffectedFileText.describe(file, done).stream());
         List<String> attachments = done
                 ? AttachmentsText.describeKept(reply, adviseOnKept(reply))
                 : AttachmentsText.describeKept(reply, "To delete them too, leave out --no-attachments.");
@@ -94,17 +93,6 @@ final class ItemsText {
                 : "To delete them: "
                         + CommandName.with("items delete -- "
                                 + kept.stream().map(String::valueOf).collect(Collectors.joining(" ")));
-    }
-
-    private static String action(JsonObject file, boolean done) {
-        return switch (file.getString("action")) {
-            case "remove" ->
-                (done ? "this upload is removed." : "this upload will be removed.")
-                        + (DeletionText.losesData(file) ? " Whatever was not imported from it is lost." : "");
-            case "keep" -> "this upload is kept and still contains it. To remove it, add --drop-originals.";
-            case "keep-folder" -> "this uploaded folder is kept and still contains it.";
-            default -> "your own file still contains it. The lake never modifies it.";
-        };
     }
 
     private static String describe(JsonObject item) {

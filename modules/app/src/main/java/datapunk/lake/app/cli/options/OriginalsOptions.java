@@ -5,7 +5,9 @@ import picocli.CommandLine.Option;
 
 /** What the deletion of items does with the uploaded files that contain them. */
 public final class OriginalsOptions {
-    @Option(names = "--keep-originals", description = "Keep even an uploaded file that holds only this item.")
+    @Option(
+            names = "--keep-originals",
+            description = "Keep the uploaded files as they are. By default, they are rewritten without the items.")
     boolean keep;
 
     @Option(

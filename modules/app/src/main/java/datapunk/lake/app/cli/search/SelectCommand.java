@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -187,7 +188,10 @@ public final class SelectCommand implements Callable<Integer> {
                     return follow(options, client, client.request(id, "delete", choices))
                             .put("files", client.listFiles(id));
                 },
-                SelectionText::report);
+                ended -> Stream.concat(
+                                SelectionText.report(ended).stream(),
+                                SelectionText.describeFiles(ended, policy, true).stream())
+                        .toList());
     }
 
     private int runToEnd(GlobalOptions options, String id, String action) {

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.search;
 
+import datapunk.lake.app.output.AffectedFileText;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
@@ -75,14 +76,7 @@ final class SelectionText {
         if (selection.getJsonObject("includes").containsKey("attachments") && !attachments) {
             lines.add("The attachments stay, because of --no-attachments.");
         }
-        lines.addAll(describeFiles(
-                selection,
-                switch (originals) {
-                    case "drop" -> "this upload will be removed. Whatever was not imported from it is lost.";
-                    case "keep" -> "this upload will be kept.";
-                    default ->
-                        "this upload will be kept if it has other data. To remove it anyway, add --drop-originals.";
-                }));
+        lines.addAll(describeFiles(selection, originals, false));
         return lines;
     }
 
@@ -95,8 +89,6 @@ final class SelectionText {
         if (selection.getInteger("hidden") > 0) {
             lines.add("To undo: " + CommandName.with("select restore " + selection.getString("id")));
         }
-        lines.addAll(describeFiles(
-                selection, "this upload is kept and still contains some. To remove it, repeat with --drop-originals."));
         return lines;
     }
 
@@ -163,15 +155,19 @@ final class SelectionText {
         lines.addAll(rows);
     }
 
-    private static List<String> describeFiles(JsonObject selection, String ofUpload) {
-        return selection.getJsonArray("files", JsonArray.of()).stream()
-                .map(JsonObject.class::cast)
-                .map(file -> file.getString("name") + ": "
-                        + switch (file.getString("action")) {
-                            case "keep" -> ofUpload;
-                            case "keep-folder" -> "this uploaded folder may keep files that contain some.";
-                            default -> "your own file contains some. The lake never modifies it.";
-                        })
-                .toList();
+    /** The list has what happens to each file by default, so another choice is applied here. */
+    static List<String> describeFiles(JsonObject selection, String originals, boolean done) {
+        List<String> lines = new ArrayList<>();
+        for (Object listed : selection.getJsonArray("files", JsonArray.of())) {
+            JsonObject file = ((JsonObject) listed).copy();
+            boolean isFolder = file.getString("name").contains("/*");
+            if (!file.getString("action").equals("external") && originals.equals("keep")) {
+                file.put("action", "keep");
+            } else if (file.getString("action").equals("rewrite") && originals.equals("drop") && !isFolder) {
+                file.put("action", "remove");
+            }
+            lines.addAll(AffectedFileText.describe(file, done));
+        }
+        return lines;
     }
 }

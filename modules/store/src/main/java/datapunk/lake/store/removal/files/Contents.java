@@ -53,6 +53,13 @@ record Contents(Map<String, Long> groups, boolean locationOnly, boolean deletedO
         return new Contents(groups, locationOnly && isAllImported(groups), deletedOnly && isAllImported(groups));
     }
 
+    /** Those of its groups that the lake does not have. */
+    Map<String, Long> notImported() {
+        Map<String, Long> missing = new TreeMap<>(groups);
+        missing.keySet().retainAll(Set.of(UNREAD, REJECTED, SKIPPED));
+        return missing;
+    }
+
     private static boolean isAllImported(Map<String, Long> groups) {
         return Stream.of(UNREAD, REJECTED, SKIPPED).noneMatch(groups::containsKey);
     }

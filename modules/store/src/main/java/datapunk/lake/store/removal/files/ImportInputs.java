@@ -1,5 +1,6 @@
 package datapunk.lake.store.removal.files;
 
+import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Statements;
 import io.vertx.core.json.JsonObject;
@@ -26,18 +27,21 @@ final class ImportInputs {
      *
      * @param key {@code ACCOUNT/SHA-256} of an uploaded original; empty for a file that was read in place
      * @param bytes its size; -1 for a file on the user's own disk
+     * @param identity the SHA-256 of an upload as it was imported
+     * @param from the user's own file if the lake has copied it, else empty
      */
-    record Input(String name, String path, String key, long bytes) {
+    record Input(String name, String path, String key, long bytes, String identity, String from) {
         boolean uploaded() {
             return !key.isEmpty();
         }
 
         /** Tells uploads of the same name apart: the id of a content is made from the hash of its file. */
         boolean contains(LedgerLine line) {
+            String inside = line.path().substring(name.length());
             return !uploaded()
                     || new Sha256()
-                            .add(HexFormat.of().parseHex(key, key.indexOf('/') + 1, key.length()))
-                            .add(line.path().substring(name.length()))
+                            .add(HexFormat.of().parseHex(identity))
+                            .add(key.endsWith(identity) ? inside : ExportLayout.withoutSuffix(inside))
                             .id()
                             .equals(line.content());
         }
@@ -49,7 +53,13 @@ final class ImportInputs {
         var inputs = new ImportInputs();
         var statements = new Statements(connection, ImportInputs.class);
         statements.query("inputs", shard, importId).forEach(row -> {
-            var input = new Input(row.getString(1), row.getString(2), row.getString(3), row.getLong(4));
+            var input = new Input(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getString(3),
+                    row.getLong(4),
+                    row.getString(5),
+                    row.getString(6));
             inputs.byName.computeIfAbsent(input.name(), _ -> new ArrayList<>()).add(input);
         });
         statements.query("lines", shard, importId).forEach(row -> {

@@ -100,11 +100,12 @@ public final class Deletion {
     }
 
     /**
-     * Deletes what older rules have left of the period. Uploads and edits stay, because the user sees no preview and may
-     * have made the edits since. The caller has locked deletions.
+     * Deletes what older rules have left of the period. Edits stay, because the user may have made them since.
+     * The caller has locked deletions.
      */
-    public Optional<Change> repeat() throws SQLException {
-        apply(new DeletionApi.Options(DeletionApi.OriginalsPolicy.KEEP, time.zone()));
+    public Optional<Change> repeat(boolean keepsOriginals) throws SQLException {
+        apply(new DeletionApi.Options(
+                keepsOriginals ? DeletionApi.OriginalsPolicy.KEEP : DeletionApi.OriginalsPolicy.AUTO, time.zone()));
         clearTraces();
         return change.log();
     }

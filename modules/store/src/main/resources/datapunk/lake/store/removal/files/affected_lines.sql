@@ -12,5 +12,6 @@ from deletion d
 join import i on i.shard_key = ? and i.id = ? and i.keep and i.given @> '[{"kept": true}]'
 join import_file f on f.shard_key = i.shard_key and f.import_id = i.id
 join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
-where d.period = any (r.deleted_periods) or r.deleted > 0 and r.deleted_periods = '{}'
+where (d.period = any (r.deleted_periods) or r.deleted > 0 and r.deleted_periods = '{}')
+  and not (r.is_final and i.replaces is not null)
 group by f.ordinal

@@ -1,7 +1,8 @@
--- The lines of ended imports whose records were all deleted, if neither the lake nor its user's disk has their file.
+-- The lines of ended imports whose records were all deleted, if neither the lake nor its user's disk has their file,
+-- or if a rewrite has taken them out of it.
 -- With each, its file (the outermost archive), and whether that file had nothing else.
 with deleted as materialized (
-    select f.shard_key, f.import_id, f.ordinal, f.path, split_part(f.path, '!/', 1) as file
+    select f.shard_key, f.import_id, f.ordinal, f.path, split_part(f.path, '!/', 1) as file, r.is_final
     from reading r
     join import_file f on f.shard_key = r.shard_key and f.reading_id = r.id
     where r.shard_key = ? and (r.deleted_periods <> '{}' and r.deleted > 0 or r.id = any (?::uuid[]))
@@ -23,4 +24,6 @@ with deleted as materialized (
 )
 select d.import_id, d.ordinal, d.path, d.file, f.is_empty
 from deleted d join files f using (import_id, file)
-order by d.import_id, d.ordinal
+union
+select import_id, ordinal, path, file, false from deleted where is_final and path <> file and file not in (select file from files)
+order by 1, 2

@@ -1,2 +1,2 @@
-update removed_item set uploads = array(select distinct unnest(uploads || ?::text[]))
+update removed_item set uploads = array(select distinct unnest(uploads || ?::text[])), keeps_originals = ?
 where shard_key = ? and entry = any (?::text[])

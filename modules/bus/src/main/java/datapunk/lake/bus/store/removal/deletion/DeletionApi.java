@@ -27,7 +27,7 @@ public final class DeletionApi {
 
     /** What happens to uploaded files that contain deleted positions. */
     public enum OriginalsPolicy {
-        /** Files with only location data are removed; the others are kept. */
+        /** Files with nothing else are removed; the others are rewritten without the deleted data. */
         AUTO,
         /** All are kept. */
         KEEP,

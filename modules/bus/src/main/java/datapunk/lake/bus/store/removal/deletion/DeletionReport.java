@@ -63,6 +63,8 @@ public record DeletionReport(
     public enum Action {
         /** The uploaded file is removed. */
         REMOVE,
+        /** The uploaded file, or each affected file of an uploaded folder, is rewritten without the deleted data. */
+        REWRITE,
         /** The uploaded file is kept and still contains the positions. */
         KEEP,
         /** Some files of this uploaded folder contain the positions. It is not known which, so all are kept. */
@@ -77,14 +79,22 @@ public record DeletionReport(
      * @param contents number of records by group of kinds; {@code unread} counts files in it that were not read whole,
      *     {@code skipped} those with parts that the lake does not store, and {@code rejected} its rejected records
      * @param locationOnly whether it has nothing but location data, all of which the lake has read
+     * @param converted the paths of the parts that a rewrite replaces by their remaining records
+     * @param losses what the lake has not imported of these parts, as in {@code contents}
+     * @param copiedFrom the user's own file, if this is the lake's copy of it; the lake never changes that one
      */
     public record AffectedFile(
             String name,
             long bytes,
             Map<String, Long> contents,
             boolean locationOnly,
-            @JsonField(hyphens = true) Action action) {
+            @JsonField(hyphens = true) Action action,
+            List<String> converted,
+            Map<String, Long> losses,
+            Optional<String> copiedFrom) {
         public AffectedFile {
+            converted = List.copyOf(converted);
+            losses = Map.copyOf(losses);
             contents = Map.copyOf(contents);
         }
     }

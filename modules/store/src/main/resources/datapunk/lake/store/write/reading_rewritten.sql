@@ -1,0 +1,1 @@
+update reading set cut = '{}' where shard_key = ? and id = ? and cut is null
