@@ -21,10 +21,14 @@
     stays.messages && s.stays.messages(stays.messages, stays.conversations ?? 0),
     ...(['shared', 'partial', 'meaning', 'attachments', 'derived'] as const).map((reason) => stays[reason] && s.stays[reason](stays[reason])),
   ].filter((text) => !!text))
-  const notes = $derived((['partial', 'meaning', 'notices', 'attachments', 'bookings', 'copies', 'hidden'] as const).map((reason) => includes[reason] && s.includes[reason](includes[reason])).filter((text) => !!text))
+  const notes = $derived((['partial', 'meaning', 'notices', 'attachments', 'bookings', 'copies', 'hidden', 'emailFiles'] as const).map((reason) => includes[reason] && s.includes[reason](includes[reason])).filter((text) => !!text))
 
   const mentions = $derived(includes.mentions ?? stays.mentions ?? 0)
   const firstNames = $derived(includes.firstName ?? stays.firstName ?? 0)
+
+  function toggleAlias(id: string) {
+    ticks.aliases = ticks.aliases.includes(id) ? ticks.aliases.filter((other) => other !== id) : [...ticks.aliases, id]
+  }
 
   function toggleKind(kind: string, records: number) {
     const others = Object.entries(exceptKinds).filter(([other]) => other !== kind)
@@ -52,7 +56,7 @@
   <section data-testid="selection-offers">
     <h3>{s.offers.title}</h3>
     {#each offers.aliases as alias (alias.id)}
-      <label><input type="checkbox" value={alias.id} bind:group={ticks.aliases} data-testid="with-alias" /><span>{s.offers.alias(alias.items, alias.name || alias.id)} <span class="dim">{alias.sources.length ? alias.sources.map(aliasSourceName).join(', ') : w.people.card}</span></span></label>
+      <label><input type="checkbox" checked={ticks.aliases.includes(alias.id)} onchange={() => toggleAlias(alias.id)} data-testid="with-alias" /><span>{s.offers.alias(alias.items, alias.name || alias.id)} <span class="dim">{alias.sources.length ? alias.sources.map(aliasSourceName).join(', ') : w.people.card}</span></span></label>
     {/each}
     {#if mentions}<label><input type="checkbox" bind:checked={ticks.mentions} data-testid="with-mentions" />{s.offers.mentions(mentions)}</label>{/if}
     {#if firstNames}<label><input type="checkbox" bind:checked={ticks.firstName} data-testid="with-first-name" />{s.offers.firstName(firstNames, offers.firstName)}</label>{/if}

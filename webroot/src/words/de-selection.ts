@@ -18,6 +18,7 @@ export const selection: typeof en = {
     meaning: (n) => `${count(n)} davon ${n === 1 ? 'hat' : 'haben'} nur eine ähnliche Bedeutung.`,
     notices: (n) => `Darunter ${n === 1 ? 'ist' : 'sind'} ${plural(n, 'Hinweis', 'Hinweise')} aus Chats, von denen sonst nichts bliebe.`,
     attachments: (n) => `${count(n)} davon ${n === 1 ? 'ist ein Anhang' : 'sind Anhänge'} der ausgewählten Nachrichten und Notizen.`,
+    emailFiles: (n) => `Die E-Mails enthalten ${plural(n, 'angehängte Datei', 'angehängte Dateien')}. Eine Datei ist Teil ihrer E-Mail und kann nicht ohne sie bleiben.`,
     bookings: (n) => `${count(n)} davon ${n === 1 ? 'ist eine Buchung oder Bestellung' : 'sind Buchungen und Bestellungen'} aus den ausgewählten E-Mails.`,
     copies: (n) => `${count(n)} davon ${n === 1 ? 'ist eine Kopie eines ausgewählten Eintrags' : 'sind Kopien ausgewählter Einträge'}.`,
     hidden: (n) => `${count(n)} davon ${n === 1 ? 'ist' : 'sind'} bereits ausgeblendet.`,

@@ -17,6 +17,7 @@ export const selection = {
     meaning: (n: number) => `${count(n)} of them ${n === 1 ? 'is' : 'are'} only similar in meaning.`,
     notices: (n: number) => `This includes ${plural(n, 'notice', 'notices')} of chats that would have nothing else left.`,
     attachments: (n: number) => `${count(n)} of them ${n === 1 ? 'is an attachment' : 'are attachments'} of the selected messages and notes.`,
+    emailFiles: (n: number) => `The emails contain ${plural(n, 'attached file', 'attached files')}. A file is part of its email, and cannot stay without it.`,
     bookings: (n: number) => `${count(n)} of them ${n === 1 ? 'is a booking or an order' : 'are bookings and orders'} from the selected emails.`,
     copies: (n: number) => `${count(n)} of them ${n === 1 ? 'is a copy of a selected item' : 'are copies of selected items'}.`,
     hidden: (n: number) => `${count(n)} of them ${n === 1 ? 'is' : 'are'} already hidden.`,

@@ -9532,6 +9532,7 @@ components:
             notices: {type: integer, description: Notices of chats that would have nothing else left.}
             links: {type: integer, description: Edits that link the names and addresses of the person. A deletion removes them.}
             attachments: {type: integer, description: Files that go with their messages and notes.}
+            emailFiles: {type: integer, description: 'Attachments of the selected emails. They are part of these, and not of `total`.'}
             bookings: {type: integer, description: Bookings and orders that go with their emails.}
             copies: {type: integer, description: 'Identical documents, and what other sources say about the same event.'}
             hidden: {type: integer, description: Items that are already hidden.}

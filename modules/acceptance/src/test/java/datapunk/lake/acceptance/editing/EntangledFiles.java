@@ -53,7 +53,7 @@ record EntangledFiles(Path folder, Random random) {
         for (int i = 1; i <= ITEMS; i++) {
             int file = random.nextInt(FILES);
             String name = file % 2 == 0 ? "IMG-20210503-WA000" + file + ".jpg" : "list" + file + ".txt";
-            chat.append("%d/05/2021, 11:10 - Eva: %s (file attached)\nNumber %d\n".formatted(12 + i, name, i));
+            chat.append("%d/05/2021, 11:10 - Eva: %s (file attached)\n".formatted(12 + i, name));
             if (!entries.contains(name)) {
                 entries.addAll(List.of(name, file % 2 == 0 ? "09:1" + file : "List " + file));
             }

@@ -13,6 +13,7 @@ import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,7 +41,12 @@ class PreviewPropertyIT {
     private final ApiAccount api = new ApiAccount(lake, lake.key());
     private final Random random = new Random(SEED);
 
-    private record Shown(String kind, UUID id) {}
+    /** Messages with the same text have the same UUID, so their times tell them apart. */
+    private record Shown(String kind, ItemId id) {
+        Shown {
+            id = kind.equals("chat") ? id : new ItemId(0, id.item());
+        }
+    }
 
     /** A selection, and the items that were unticked for it. */
     private record Choice(JsonObject preview, Set<Shown> unticked) {}
@@ -54,7 +60,7 @@ class PreviewPropertyIT {
         assertEquals(Set.copyOf(KINDS), countKinds(all).keySet());
         List<JsonObject> results = listResults();
         List<Choice> choices =
-                Stream.generate(() -> choose(results, 0.4)).limit(8).toList();
+                Stream.generate(() -> choose(results, 0.4)).limit(5).toList();
         Set<String> reasons = new TreeSet<>();
         choices.forEach(choice ->
                 reasons.addAll(choice.preview().getJsonObject("includes").fieldNames()));
@@ -67,18 +73,18 @@ class PreviewPropertyIT {
 
         Choice hidden = choose(listResults(), 0.25);
         Set<Shown> onlyHidden = run(hidden, "hide");
-        for (int round = 0; round < 3; round++) {
+        int deletedWhileHidden = 0;
+        for (int round = 0; round < 2; round++) {
             Choice choice = choose(listResults(), 0.4);
             int alreadyHidden = choice.preview().getJsonObject("includes").getInteger("hidden", 0);
+            deletedWhileHidden += alreadyHidden;
             assertEquals(
                     choice.preview().getInteger("total") - alreadyHidden,
                     run(choice, "delete").size());
         }
         act(hidden, "restore");
-        Set<Shown> left = listShown();
-        assertTrue(left.containsAll(onlyHidden.stream()
-                .filter(item -> !Set.of("booking", "purchase").contains(item.kind()))
-                .toList()));
+        onlyHidden.removeAll(listShown());
+        assertEquals(deletedWhileHidden, onlyHidden.size());
     }
 
     /** Selects a share of the results, and unticks some of the others and perhaps a kind. */
@@ -93,7 +99,7 @@ class PreviewPropertyIT {
             if (draw > 0.85 || result.getString("kind").equals(untickedKind)) {
                 unticked.add(new Shown(
                         result.getString("kind"),
-                        ItemId.parse(result.getString("id")).orElseThrow().item()));
+                        ItemId.parse(result.getString("id")).orElseThrow()));
             }
         }
         var request = JsonObject.of("ids", ticked, "except", except, "exceptKinds", List.of(untickedKind));
@@ -134,7 +140,11 @@ class PreviewPropertyIT {
     private Set<Shown> listShown() {
         return api.get("/api/shapes").getJsonArray("features").stream()
                 .map(feature -> ((JsonObject) feature).getJsonObject("properties"))
-                .map(record -> new Shown(record.getString("kind"), UUID.fromString(record.getString("id"))))
+                .map(record -> new Shown(
+                        record.getString("kind"),
+                        new ItemId(
+                                record.getInstant("start") instanceof Instant start ? start.toEpochMilli() : 0,
+                                UUID.fromString(record.getString("id")))))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

@@ -245,15 +245,23 @@ class ChatRemovalIT {
     }
 
     private static void assertFiles(String hour, String... names) {
+        assertFilesIn("stored_item", hour, names);
+    }
+
+    private static void assertFilesIn(String table, String hour, String... names) {
         assertEquals(
                 String.join(" ", names),
                 lake.database()
-                        .queryText("select coalesce(string_agg(distinct n, ' '), '') from stored_item,"
-                                + " coalesce(attributes ->> 'fileName', title) n where n like '" + hour + "%'"));
+                        .queryText("select coalesce(string_agg(distinct n, ' '), '') from " + table
+                                + ", coalesce(attributes ->> 'fileName', title) n where n like '" + hour + "%'"));
     }
 
     private static JsonObject deleteWithFiles(String id) {
-        return post("/api/items/delete", JsonObject.of("ids", List.of(id), "attachments", true));
+        return post("/api/items/delete", JsonObject.of("ids", List.of(id)));
+    }
+
+    private static JsonObject deleteWithoutFiles(String id) {
+        return post("/api/items/delete", JsonObject.of("ids", List.of(id), "attachments", false));
     }
 
     private static void assertCounts(JsonObject reply, int deleted, int kept, int shared) {
@@ -265,16 +273,18 @@ class ChatRemovalIT {
     }
 
     @Test
-    void anAttachmentGoesWithItsLastMessageIfThatIsAskedFor() throws IOException {
+    void anAttachmentGoesWithItsLastMessageUnlessItIsKept() throws IOException {
         lake.load(
                 writeExport("Kim", "0601.jpg", "0602.txt", "0602.txt", "0603.jpg", "0604.jpg"),
                 new ChatArchives(folder).zip("camera.zip", "0603.jpg", "06:03"));
         List<String> ids = readMessages("Kim", "id");
         change("hide", ids.get(2));
         assertCounts(deleteWithFiles(ids.get(0)), 1, 0, 0);
-        assertCounts(deleteWithFiles(ids.get(1)), 0, 0, 1);
+        assertCounts(deleteWithFiles(ids.get(1)), 0, 0, 0);
+        assertFilesIn("item", "06", "0603.jpg", "0604.jpg");
+        change("restore", ids.get(2));
         assertCounts(deleteWithFiles(ids.get(3)), 0, 0, 1);
-        JsonObject plain = change("delete", ids.get(4));
+        JsonObject plain = deleteWithoutFiles(ids.get(4));
         assertCounts(plain, 0, 1, 0);
         assertFiles("06", "0602.txt", "0603.jpg", "0604.jpg");
         assertCounts(deleteWithFiles(ids.get(2)), 1, 0, 0);
@@ -313,11 +323,15 @@ class ChatRemovalIT {
     }
 
     @Test
-    void laterAttachmentsOfADeletedConversationStayAway() throws IOException {
+    void laterAttachmentsOfAHiddenOrDeletedConversationStayAway() throws IOException {
         lake.load(writeExport("Lea", "0701.jpg", "0702.txt"), writeExport("Max", "0702.txt"));
         String id = findChats("Lea").getFirst();
-        assertCounts(change("delete", id), 0, 1, 1);
-        assertCounts(deleteWithFiles(id), 1, 0, 1);
+        change("hide", id);
+        lake.load(writeExport("Lea", "0701.jpg", "0702.txt", "0703.jpg"));
+        assertFilesIn("item", "07", "0702.txt");
+        change("restore", id);
+        assertCounts(deleteWithoutFiles(id), 0, 2, 1);
+        assertCounts(deleteWithFiles(id), 2, 0, 1);
         Path later = writeExport("Lea", "0701.jpg", "0702.txt", "0703.jpg", "0704.txt");
         lake.load(later);
         assertFiles("07", "0702.txt");
@@ -330,9 +344,9 @@ class ChatRemovalIT {
     void attachmentsOfRemovedChatsReturnOnlyWithTheChats() throws IOException {
         lake.load(writeExport("Ned", "0802.txt", "0803.jpg"));
         JsonObject report = lake.load(writeExport("Ola", "0801.jpg", "0802.txt"));
-        assertCounts(remove(report, "/kinds/chats"), 0, 1, 1);
+        assertCounts(remove(report, "/kinds/chats?attachments=false"), 0, 1, 1);
         assertFiles("08", "0801.jpg", "0802.txt", "0803.jpg");
-        assertCounts(remove(report, "/kinds/chats?attachments=true"), 1, 0, 1);
+        assertCounts(remove(report, "/kinds/chats"), 1, 0, 1);
         report = reread(reread(report, "zone=Asia/Tokyo"), "");
         assertFiles("08", "0802.txt", "0803.jpg");
         reread(report, "with=chats");

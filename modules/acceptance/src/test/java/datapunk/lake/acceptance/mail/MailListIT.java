@@ -120,6 +120,9 @@ class MailListIT {
                         "X-Gmail-Labels: Papierkorb,Travel",
                         "References: <1.May.2012@example.org>"),
                 mail("3 May 2012", "pills", "me", "Hair", "X-Gmail-Labels: Spam"));
+        assertEquals(List.of("Hair 1", "Ticket 1"), threads(2012, ""));
+        http.post("/api/items/trash/restore", JsonObject.of("kind", "message"));
+        lake.settle();
         assertEquals(List.of("Hair 1", "Ticket 2"), threads(2012, ""));
         assertEquals(List.of("Ticket 2"), threads(2012, "&junk=false"));
         assertEquals(List.of("Hair 1"), threads(2012, "&junk=false&label=Spam"));

@@ -11,6 +11,7 @@ import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.Screen;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -152,6 +153,8 @@ class MailPageIT extends BrowserTestCase {
         Files.writeString(folder.resolve("contacts.vcf"), CONTACTS);
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR);
         load(folder);
+        new LakeHttp(lake).post("/api/items/trash/restore", JsonObject.of("kind", "message"));
+        lake.settle();
     }
 
     @AfterAll

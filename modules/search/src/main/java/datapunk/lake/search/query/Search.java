@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.Query;
@@ -167,13 +166,12 @@ public final class Search {
         Plan plan = new SearchPlanner(request, parsed, words, matcher, original, content).plan(vectors, embedder);
         Sort sort = request.page().sort();
         Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
-        Fusion fusion = applyPreferences(plan).putFirst(plan.mode() == Mode.MEANING ? List.of() : findTitled());
+        List<Candidate> titled = plan.mode() == Mode.MEANING ? List.of() : findTitled();
+        Fusion fusion = applyPreferences(plan).putFirst(titled);
         var ranking =
                 new Ranking(matcher, new Ranking.Sources(plan.query(), wordMatch, fusion, content.photos()), sort);
         List<SearchHit> hits = new ArrayList<>();
-        Optional<FixedBitSet> exact = words.hasText() ? Optional.of(findExact(plan)) : Optional.empty();
-        Candidate last =
-                fill(hits, ranking, doc -> exact.filter(docs -> !docs.get(doc)).isPresent(), scope);
+        Candidate last = fill(hits, ranking, findPartial(titled), scope);
         // An index that is behind could suggest a word that was just deleted.
         boolean isCurrent = matcher.snapshot().isCurrent();
         boolean hasCorrections = isCurrent && plan.mode() != Mode.MEANING && original.isEmpty();
@@ -212,30 +210,37 @@ public final class Search {
         ContentMatches content = matchContent(photos);
         Plan plan = new SearchPlanner(request, parsed, words, matcher, original, content).plan(vectors, embedder);
         FixedBitSet byWords = matcher.bits(plan.query());
-        FixedBitSet exact = findExact(plan);
-        byWords.or(exact);
+        FixedBitSet exact = matcher.bits(matchEachWholeWord());
+        exact.and(byWords);
+        if (plan.mode() != Mode.MEANING) {
+            findTitled().forEach(titled -> exact.set(titled.doc()));
+            byWords.or(exact);
+        }
         FixedBitSet all = byWords.clone();
         plan.fusion().scores().keySet().forEach(all::set);
         content.photos().forEach(photo -> all.set(photo.doc()));
         return new Matches(exact, byWords, all, findIncompleteKinds());
     }
 
-    /** Finds the results that have every word. After a space, the last word is no prefix. */
-    private FixedBitSet findExact(Plan plan) throws IOException {
+    /** Tells which results are not {@linkplain Matches#exact exact}. */
+    private IntPredicate findPartial(List<Candidate> titled) throws IOException {
+        if (!words.hasText()) {
+            return _ -> false;
+        }
+        FixedBitSet exact = matcher.bits(matchEachWholeWord());
+        titled.forEach(one -> exact.set(one.doc()));
+        return doc -> !exact.get(doc);
+    }
+
+    /** After a space, the last word is no prefix. */
+    private Query matchEachWholeWord() throws IOException {
         var finished = new ParsedQuery(
                 parsed.query() + " ",
                 parsed.parts(),
                 parsed.filters(),
                 parsed.unknownOperators(),
                 parsed.preferences());
-        FixedBitSet exact = matcher.bits(new BooleanQuery.Builder()
-                .add(buildWords(finished, false).matchEachWord(), BooleanClause.Occur.FILTER)
-                .add(plan.query(), BooleanClause.Occur.FILTER)
-                .build());
-        if (plan.mode() != Mode.MEANING) {
-            findTitled().forEach(titled -> exact.set(titled.doc()));
-        }
-        return exact;
+        return buildWords(finished, false).matchEachWord();
     }
 
     /** Lists the documents that a search for photos finds, without ranking them. Empty unless all photos were searched by content. */

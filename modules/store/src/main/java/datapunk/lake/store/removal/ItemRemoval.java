@@ -111,7 +111,7 @@ public final class ItemRemoval {
         var reach = Reach.of(Spared.NOTHING, asked.attachments());
         var expansion = Expansion.of(connection, shard, entries, reach);
         Map<Part, ItemState> states = expansion.readStates();
-        if (mark(entries.keySet(), expansion, reach, false) > 0) {
+        if (mark(entries.keySet(), expansion, states, reach, false) > 0) {
             throw UNKNOWN.exception();
         }
         List<Removed> removed = new RemovedList(connection, shard).findAll(entries.keySet());
@@ -138,16 +138,22 @@ public final class ItemRemoval {
             throws SQLException {
         var expansion = Expansion.of(connection, shard, entries, reach);
         Map<Part, ItemState> states = expansion.readStates();
-        int missing = mark(entries.keySet(), expansion, reach, true);
+        int missing = mark(entries.keySet(), expansion, states, reach, true);
         erase(entries.keySet(), Going.of(expansion, states), originals);
         return missing;
     }
 
     /** Marks what goes as deleted, and returns how many entries have neither an item nor a mark. */
-    private int mark(Set<ItemId> entries, Expansion expansion, Reach reach, boolean sharesContexts)
+    private int mark(
+            Set<ItemId> entries, Expansion expansion, Map<Part, ItemState> states, Reach reach, boolean sharesContexts)
             throws SQLException {
         String[] ids = EntryMarks.toTexts(entries);
         Map<Part, Claim> stillUsed = listClaims(expansion, Role.ATTACHMENT_OF_HIDDEN::equals);
+        // What the user has hidden by itself stays an entry of its own.
+        stillUsed
+                .keySet()
+                .removeIf(
+                        file -> states.get(file) instanceof ItemState state && state.isHidden() && !state.isAttached());
         marks.add(stillUsed, false, false);
         stored.hide(List.copyOf(stillUsed.keySet()));
         Map<Part, Claim> going = listGoing(expansion);

@@ -57,7 +57,8 @@ public record SourceTrash(WriteConnections connections, boolean hint) {
         }
         return new Findings(
                 trashed,
-                kinds.isEmpty()
+                // A mailbox brings no files of other items, and may be synced every few minutes.
+                Set.of(ObservationKind.MESSAGE).containsAll(kinds)
                         ? List.of()
                         : statements
                                 .query("hidden_owners", shard)

@@ -23,6 +23,7 @@ final class SelectionText {
             Map.entry("mentions", "that only mention the name"),
             Map.entry("firstName", "that only mention the first name"),
             Map.entry("attachments", "attachments, which go with their messages and notes"),
+            Map.entry("emailFiles", "files inside the emails, which cannot stay without them"),
             Map.entry("bookings", "bookings and orders, which go with their emails"),
             Map.entry("copies", "identical documents, and records of the same event from other sources"),
             Map.entry("hidden", "already hidden"));

@@ -225,7 +225,7 @@ public final class Expansion {
                         entry.get(),
                         file.users().stream()
                                 .filter(user -> findEntry.apply(user).isEmpty()
-                                        && !reach.isAlsoGoing().test(user.id()))
+                                        && !reach.isAlsoGoing().test(user.publicId()))
                                 .toList());
             }
         }

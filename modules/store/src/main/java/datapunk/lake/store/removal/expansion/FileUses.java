@@ -21,6 +21,10 @@ public record FileUses(Connection connection, int shard) {
 
     /** A stored item that has a file. {@code name} is the hash or the ID by which it refers to it. */
     public record User(long stream, ItemId id, Optional<UUID> conversation, UUID name, Optional<ItemId> hiddenWith) {
+        ItemId publicId() {
+            return id.hasTime() ? id : new ItemId(ItemId.NO_TIME, id.item());
+        }
+
         /** Whether it is not hidden. */
         public boolean isShown() {
             return hiddenWith.isEmpty();

@@ -85,6 +85,7 @@ final class SelectionRows {
                         .flatMap(person -> person.aliases().stream())
                         .toArray(String[]::new));
         includes.put("links", links.size());
+        includes.put("emailFiles", (int) statements.queryLong("email_files", shard, id));
         Stream.of(kinds, includes, stays).forEach(counts -> counts.values().removeIf(count -> count == 0));
         var preview = new Preview(kinds, includes, stays, asked.preview().indexing());
         statements.update(

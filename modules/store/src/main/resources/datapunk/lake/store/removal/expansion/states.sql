@@ -12,8 +12,13 @@ cross join lateral (
           where a.millis = '-9223372036854775808'::bigint
             and i.shard_key = account.shard and i.stream = a.stream::int and i.t = '-infinity' and i.id = a.id
           union all
+          select replaced_by, true from (select * from hidden_item
+                                         where shard_key = account.shard and stream = a.stream::int and t = mail_time(a.millis) offset 0) i
+          where a.millis > '-9223372036854775808'::bigint and i.id = a.id
+          union all
           select replaced_by, true from (select * from hidden_item where id = a.id offset 0) i
-          where i.shard_key = account.shard and i.stream = a.stream::int and i.t = mail_time(a.millis)) versions) v
+          where a.millis = '-9223372036854775808'::bigint
+            and i.shard_key = account.shard and i.stream = a.stream::int and i.t = '-infinity') versions) v
 left join lateral (
     select entry, attached from removed_item r
     where v.is_hidden and r.shard_key = account.shard and r.id = a.id and r.stream = a.stream::int
