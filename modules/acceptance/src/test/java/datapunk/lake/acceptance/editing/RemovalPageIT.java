@@ -82,6 +82,9 @@ class RemovalPageIT extends BrowserTestCase {
         Files.writeString(
                 folder.resolve("a.eml"),
                 "From: a@example.org\nMessage-ID: <1@example.org>\nDate: 1 May 2019 12:00:00 +0000\nSubject: Honey\n\nJars\n");
+        Files.writeString(
+                folder.resolve("b.eml"),
+                "From: a@example.org\nX-Gmail-Labels: Trash\nDate: 2 May 2018 12:00:00 +0000\nSubject: Wax\n\nCandles\n");
         Files.writeString(folder.resolve("a.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:Maren Holm\nEND:VCARD\n");
         load(folder);
         try (BrowserSession session = open(Screen.PHONE, "#/day/2019-05-01")) {
@@ -94,6 +97,9 @@ class RemovalPageIT extends BrowserTestCase {
             session.assertAccessible();
             restore.click();
             session.awaitText("Restored.");
+            assertThat(session.byTestId("removed-item")).containsText("In the trash of its source");
+            session.byTestId("restore-trash").click();
+            assertThat(session.byTestId("removed-item")).isHidden();
 
             session.go("#/people").awaitText("Maren Holm").click();
             session.byTestId("open-delete-item").click();

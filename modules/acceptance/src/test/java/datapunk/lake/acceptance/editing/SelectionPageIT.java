@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.ChatArchives;
+import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.Screen;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ class SelectionPageIT extends BrowserTestCase {
 
     @BeforeAll
     void upload(@TempDir Path folder) throws IOException {
+        new LakeHttp(lake).upload(new LakeHttp.Upload(new ChatArchives(folder).writeAndroid("Maja")));
         Acquaintances.upload(lake, folder);
     }
 
@@ -61,8 +64,12 @@ class SelectionPageIT extends BrowserTestCase {
             session.button("Undo").click();
             assertThat(session.page.getByTestId("find")).hasCount(2);
 
+            session.go("#/search?find=hotel+invoice").awaitText("Invoice for a stove");
             session.byTestId("select-results").click();
             session.byTestId("select-all").check();
+            assertThat(session.page.getByLabel("Select Invoice for a stove"))
+                    .not()
+                    .isChecked();
             session.byTestId("preview-selection").click();
             session.byTestId("hide-selection").click();
             session.awaitText("Hidden: 2 items.");
@@ -84,12 +91,15 @@ class SelectionPageIT extends BrowserTestCase {
             session.byTestId("select-instead").click();
             assertThat(dialog.locator("h2")).hasText("9 items with Maja Vexholm");
             assertThat(session.byTestId("selection-stays")).containsText("3 other messages in 1 conversation");
+            assertThat(session.byTestId("selection-offers")).containsText("1 item with “Maja”");
+            session.byTestId("with-alias").check();
+            assertThat(dialog.locator("h2")).hasText("11 items with Maja Vexholm");
             session.checkPage("selection-person");
             session.byTestId("with-shared").uncheck();
             assertThat(session.byTestId("selection-stays")).containsText("1 record with other people too");
 
             session.byTestId("delete-selection").click();
-            assertThat(dialog.locator("h2")).hasText("Delete 8 items permanently?");
+            assertThat(dialog.locator("h2")).hasText("Delete 10 items permanently?");
             assertThat(session.byTestId("selection-files")).containsText("mail.mbox");
             assertThat(session.byTestId("selection-files")).containsText("is rewritten without the deleted data");
             session.checkPage("selection-delete");
