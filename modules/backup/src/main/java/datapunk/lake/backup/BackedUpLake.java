@@ -41,7 +41,7 @@ public record BackedUpLake(
     }
 
     /** Folder of the private PostgreSQL. */
-    static Path servers(Path data) {
+    public static Path servers(Path data) {
         return data.resolve("postgres");
     }
 

@@ -18,7 +18,9 @@ import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.testkit.Await;
+import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
+import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -263,6 +265,7 @@ class RewrittenFilesIT {
         lake.load(own);
         String id = findId("medlar");
         lake.close();
+        TestDatabase earlier = copy(lake.database());
         try (var program = new LakeProgram(data, lake.database().url())) {
             try (var gate = new CommitGate(lake.database(), "import", "new.dropped <> old.dropped");
                     var server = program.up()) {
@@ -280,5 +283,39 @@ class RewrittenFilesIT {
             assertArrayEquals(mailbox(mail("sloe", "gin")), Files.readAllBytes(files.getFirst()));
         }
         assertArrayEquals(both, Files.readAllBytes(own));
+
+        Files.delete(own);
+        lake = LakeUnderTest.over(earlier, data);
+        Await.until("a database from before the deletion finds the new file", () -> Files.exists(findKept("all.mbox")));
+        lake.settle();
+        media = new MediaLake(lake);
+        assertEquals(mail("sloe", "gin"), media.text(media.url("mail", "sloe") + "/original"));
+    }
+
+    private static TestDatabase copy(TestDatabase source) {
+        String name = source.name() + "_earlier";
+        TestDatabase other = TestServers.database();
+        other.execute("select pg_terminate_backend(pid, 10000) from pg_stat_activity where datname = '" + source.name()
+                + "'");
+        other.execute("create database " + name + " template " + source.name());
+        return new TestDatabase(source.host(), source.port(), name, source.user(), source.password());
+    }
+
+    @Test
+    void theOriginalsInAnImportedExportLoseItToo() throws Exception {
+        upload(write(
+                "a.zip",
+                zip(ZipEntry.DEFLATED, Map.of("a.mbox", mailbox(mail("medlar", "jam"), mail("sloe", "gin"))))));
+        Upload export = write("export.zip", media.bytes("/api/export"));
+        lake.switchToNewAccount();
+        String id = upload(export);
+
+        delete("auto", "medlar");
+
+        Map<String, String> left = unzip(findKept("export.zip"));
+        Path inner = Files.writeString(folder.resolve("a.zip"), left.get("lake-originals/uploads/a.zip"), ISO_8859_1);
+        assertFalse((left.toString() + unzip(inner)).contains("medlar"));
+        assertEquals(mail("sloe", "gin"), media.text(media.url("mail", "sloe") + "/original"));
+        rereadUnchanged(id);
     }
 }

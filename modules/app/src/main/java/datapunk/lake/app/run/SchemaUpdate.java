@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -97,7 +98,7 @@ final class SchemaUpdate {
                 steps.print("  backing up before this update …");
                 steps.run("backup before this update", () -> new BackupWriter(lake, order, (_, _) -> {}).write());
                 new Pruning(order.target(), lake.data(), key)
-                        .deleteOld(config.backup().retention(), List.of());
+                        .deleteOld(config.backup().retention(), List.of(), Instant.now());
             }
         } catch (BackupException | ServerException | FaultException | IOException e) {
             throw new BackupException(

@@ -199,7 +199,7 @@ public final class AccountRestore {
 
     private String backUp() {
         try {
-            return new BackupWriter(lake, backups.orderBeforeChange(Reason.REQUEST, false), restore.progress())
+            return new BackupWriter(lake, backups.orderBeforeChange(Reason.RESTORE, false), restore.progress())
                     .write()
                     .location();
         } catch (BackupException e) {

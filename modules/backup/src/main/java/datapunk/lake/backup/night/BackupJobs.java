@@ -15,6 +15,7 @@ import datapunk.lake.bus.backup.BackupStatus.Activity;
 import datapunk.lake.bus.backup.BackupStatus.Job;
 import datapunk.lake.bus.backup.BackupStatus.Step;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,12 +69,18 @@ final class BackupJobs {
     void backUp(BackupOrder order) throws IOException {
         BackupPlaces places = config.places();
         places.records().addBackup(new BackupWriter(lake, order, track(Job.BACKUP)).write());
+        prune(order.target());
+    }
+
+    /** Deletes the backups that are no longer needed at a target, and in the data folder. */
+    void prune(BackupTarget main) throws IOException {
+        BackupPlaces places = config.places();
         Optional<RecoveryKey> key = places.keys().find();
-        new Pruning(order.target(), lake.data(), key).deleteOld(config.retention(), List.of());
-        Optional<BackupTarget> local = places.findLocal().filter(target -> !target.equals(order.target()));
+        new Pruning(main, lake.data(), key).deleteOld(config.retention(), List.of(), Instant.now());
+        Optional<BackupTarget> local = places.findLocal().filter(target -> !target.equals(main));
         if (local.isPresent() && !local.get().names().isEmpty()) {
             new Pruning(local.get(), lake.data(), key)
-                    .deleteOld(config.retention(), Backup.openAll(order.target().entries(), key));
+                    .deleteOld(config.retention(), Backup.openAll(main.entries(), key), Instant.now());
         }
     }
 

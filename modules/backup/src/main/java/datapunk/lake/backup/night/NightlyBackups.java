@@ -8,6 +8,7 @@ import datapunk.lake.backup.Reason;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.backup.place.BackupPlaces;
 import datapunk.lake.backup.write.BackupOrder;
+import datapunk.lake.backup.write.Retention;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.backup.BackupStatus;
 import datapunk.lake.bus.backup.BackupStatus.Activity;
@@ -53,6 +54,7 @@ final class NightlyBackups implements Runnable {
     private final BackupPlaces places;
     private final Consumer<Report> reports;
     private final BackupJobs jobs;
+    private final Tidying tidying;
     private final NightDuty localDuty;
     private final NightDuty secondDuty;
 
@@ -91,11 +93,13 @@ final class NightlyBackups implements Runnable {
         this.config = config;
         this.places = config.places();
         this.reports = reports;
-        this.jobs = new BackupJobs(lake, config, () -> {
+        Runnable heartbeat = () -> {
             if (System.nanoTime() - reported > config.interval().toNanos()) {
                 report();
             }
-        });
+        };
+        this.jobs = new BackupJobs(lake, config, heartbeat);
+        this.tidying = new Tidying(lake, jobs, config.created(), heartbeat);
         this.localDuty = new NightDuty(lake.database(), false);
         this.secondDuty = new NightDuty(lake.database(), true);
         this.notBefore = Instant.now().plus(config.quiet());
@@ -150,7 +154,7 @@ final class NightlyBackups implements Runnable {
             checkPrograms();
             refresh();
             hasWorked |= work(asked);
-            if (hasWorked) {
+            if (hasWorked || tidy()) {
                 second = Optional.empty();
                 local = Optional.empty();
                 refresh();
@@ -164,6 +168,14 @@ final class NightlyBackups implements Runnable {
                 jobs.finish();
             }
         }
+    }
+
+    /** Returns whether it may have deleted backups. */
+    private boolean tidy() {
+        return Instant.now().isAfter(notBefore)
+                && tidying.runIfDue(Stream.concat(second.stream(), local.stream())
+                        .filter(listing -> listing.problem().isEmpty())
+                        .toList());
     }
 
     /** Returns whether it has run a job. */
@@ -250,6 +262,7 @@ final class NightlyBackups implements Runnable {
         LakeContents contents = LakeContents.read(session.get());
         Optional<Backup> last = plan.listing()
                 .newest()
+                .filter(backup -> !Retention.isExpired(backup, now))
                 .filter(backup -> places.records()
                         .findVerification()
                         .filter(found ->

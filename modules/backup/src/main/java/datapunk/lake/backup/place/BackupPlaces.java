@@ -124,7 +124,9 @@ public record BackupPlaces(Path data, BackupTarget configured, Buckets buckets) 
                 && keys().findConfirmed().isEmpty()
                 && entries.stream()
                         .map(Entry::cover)
-                        .anyMatch(cover -> cover.keyId().isEmpty() && cover.reason() != Reason.REQUEST);
+                        .anyMatch(cover -> cover.keyId().isEmpty()
+                                && cover.reason() != Reason.REQUEST
+                                && cover.reason() != Reason.RESTORE);
     }
 
     /** A backup that the user has asked for. Outside the data folder, the caller must show an unconfirmed key first. */

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A small JSON file in the data folder. It is not in the database, because it is needed when that is lost. */
-record StateFile(Path path) {
+public record StateFile(Path path) {
 
     /** What a reader makes of it, if it exists. */
-    <T> Optional<T> read(Function<JsonObject, T> reader) {
+    public <T> Optional<T> read(Function<JsonObject, T> reader) {
         try {
             return Optional.of(reader.apply(new JsonObject(Files.readString(path))));
         } catch (NoSuchFileException _) {
@@ -31,7 +31,7 @@ record StateFile(Path path) {
         }
     }
 
-    void write(JsonObject json) {
+    public void write(JsonObject json) {
         try {
             DurableFiles.writePrivately(path, json.encodePrettily() + "\n");
         } catch (IOException e) {

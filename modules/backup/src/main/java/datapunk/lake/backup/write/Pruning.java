@@ -10,6 +10,7 @@ import datapunk.lake.backup.key.Protection;
 import datapunk.lake.backup.key.RecoveryKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,12 +29,12 @@ import java.util.Set;
 public record Pruning(BackupTarget target, Path data, Optional<RecoveryKey> key) {
 
     /** Applies a retention, which also counts the backups {@code elsewhere}. */
-    public void deleteOld(Retention retention, List<Backup> elsewhere) throws IOException {
+    public void deleteOld(Retention retention, List<Backup> elsewhere, Instant now) throws IOException {
         try (var session = target.open(data)) {
             List<Backup> all = new ArrayList<>(Backup.openAll(target.entries(), key));
             all.addAll(elsewhere);
             all.sort(Comparator.comparing(Backup::made, BackupTimes.newestFirst()));
-            for (Backup old : retention.findSurplus(all, ZoneId.systemDefault())) {
+            for (Backup old : retention.findSurplus(all, now, ZoneId.systemDefault())) {
                 if (!elsewhere.contains(old)) {
                     session.delete(old.entry().name());
                 }

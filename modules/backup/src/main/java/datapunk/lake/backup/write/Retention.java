@@ -4,6 +4,7 @@ import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.Reason;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -23,8 +24,17 @@ public record Retention(int days, int weeks) {
     /** How long an unencrypted backup stays beside an encrypted one that replaces it. */
     private static final Duration UNENCRYPTED = Duration.ofDays(30);
 
+    /** How long the lake keeps a copy that it has made as a way back. */
+    public static final Duration SAFETY_COPIES = Duration.ofDays(30);
+
+    /** Whether a backup is a safety copy that has had its time. */
+    public static boolean isExpired(Backup backup, Instant now) {
+        return backup.manifest().cover().reason().isSafetyCopy()
+                && backup.made().plus(SAFETY_COPIES).isBefore(now);
+    }
+
     /** Those that are no longer needed, of these backups, newest first. */
-    public List<Backup> findSurplus(List<Backup> all, ZoneId zone) {
+    public List<Backup> findSurplus(List<Backup> all, Instant now, ZoneId zone) {
         Set<Backup> kept = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<LocalDate> keptDays = new HashSet<>();
         Set<LocalDate> keptWeeks = new HashSet<>();
@@ -42,6 +52,12 @@ public record Retention(int days, int weeks) {
                 .findFirst()
                 .ifPresent(kept::add);
         select(all, Reason.UPDATE).findFirst().ifPresent(kept::add);
+        select(all, Reason.RESTORE).forEach(kept::add);
+        // An expired one stays while nightly backups are wanted and none has followed it, because it is the last one.
+        kept.removeIf(backup -> isExpired(backup, now)
+                && (days == 0
+                        || all.stream()
+                                .anyMatch(other -> other.made().isAfter(backup.made()) && !isExpired(other, now))));
         kept.removeIf(backup -> isReplacedByEncrypted(backup, all));
         return all.stream()
                 .filter(backup -> backup.manifest().cover().reason() != Reason.REQUEST && !kept.contains(backup))

@@ -53,6 +53,8 @@ class PruningTest {
     @TempDir
     Path data;
 
+    private int today;
+
     private Path put(String key, String text) throws IOException {
         Path file = folder.resolve(key);
         Files.createDirectories(DurableFiles.folder(file));
@@ -92,7 +94,8 @@ class PruningTest {
     }
 
     private List<Integer> prune(BackupTarget target, int days, int weeks) throws IOException {
-        new Pruning(target, data, Optional.empty()).deleteOld(new Retention(days, weeks), List.of());
+        new Pruning(target, data, Optional.empty())
+                .deleteOld(new Retention(days, weeks), List.of(), FIRST_NIGHT.plus(Duration.ofDays(today)));
         return target.entries().stream()
                 .map(entry -> Integer.parseInt(entry.name().substring("lake-".length())))
                 .toList();
@@ -118,6 +121,20 @@ class PruningTest {
         assertEquals(
                 kept,
                 IntStream.rangeClosed(0, 45).filter(this::has).boxed().toList().reversed());
+    }
+
+    @Test
+    void aSafetyCopyExpiresAfter30DaysUnlessItIsTheLastBackup() throws IOException {
+        backup(1, Reason.UPDATE);
+        backup(2, Reason.RESTORE);
+        today = 31;
+        assertEquals(List.of(2, 1), prune(target(false), 7, 4));
+        today = 32;
+        assertEquals(List.of(2), prune(target(false), 7, 4));
+        today = 40;
+        assertEquals(List.of(2), prune(target(false), 7, 4), "no nightly backup has followed it");
+        assertEquals(List.of(), prune(target(false), 0, 0));
+        assertTrue(!has(1) && !has(2));
     }
 
     @ParameterizedTest

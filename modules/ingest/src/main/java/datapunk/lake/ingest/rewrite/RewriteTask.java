@@ -22,6 +22,7 @@ import datapunk.lake.objects.Scratch;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.originals.OriginalKey;
 import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.objects.originals.Successors;
 import java.io.BufferedOutputStream;
 import java.io.IOError;
 import java.io.IOException;
@@ -94,10 +95,10 @@ final class RewriteTask {
                     attempt(input, request, guard, outputs.path());
                 }
                 if (results.size() >= GROUP_FILES || bytes >= GROUP_BYTES) {
-                    commit();
+                    commit(outputs.path());
                 }
             }
-            commit();
+            commit(outputs.path());
         }
     }
 
@@ -178,7 +179,7 @@ final class RewriteTask {
         return new Outcome.Written(originals.location(key), size, edits.get(input.name()) instanceof FileEdit.Replace);
     }
 
-    private void commit() throws IOException {
+    private void commit(Path folder) throws IOException {
         var group = new RewriteApi.Results(store.owner(), List.copyOf(results));
         if (!written.isEmpty()) {
             store.ask(RewriteApi.STAGE, group);
@@ -186,6 +187,11 @@ final class RewriteTask {
         }
         for (var file : written.entrySet()) {
             originals.move(file.getValue(), file.getKey());
+        }
+        for (Result result : results) {
+            if (result.outcome() instanceof Outcome.Written file) {
+                new Successors(originals, store.owner()).add(result.key(), OriginalsApi.key(file.location()), folder);
+            }
         }
         store.ask(RewriteApi.FINISH, group);
         results.clear();

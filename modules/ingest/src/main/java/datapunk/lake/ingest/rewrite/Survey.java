@@ -1,5 +1,6 @@
 package datapunk.lake.ingest.rewrite;
 
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.removal.RewriteApi;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
@@ -19,10 +20,13 @@ import datapunk.lake.formats.archive.FileEdit;
 import datapunk.lake.formats.crash.CrashGuard;
 import datapunk.lake.ingest.source.InputFile;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.export.ExportLayout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +88,7 @@ final class Survey implements ContentVisitor, Closeable {
         if (info.isUnread()) {
             return Optional.empty();
         }
-        if (ARCHIVES.contains(info.format())) {
+        if (ARCHIVES.contains(info.format()) || info.format().equals(ExportLayout.ORIGINALS)) {
             return Optional.of(new SilentSink());
         }
         Optional<RewriteApi.Line> line = report.find(file, info);
@@ -119,6 +123,10 @@ final class Survey implements ContentVisitor, Closeable {
     public void read(ContentInfo info, FormatReader reader, Content content, Sink ignored) throws IOException {
         int archive = info.path().lastIndexOf("!/");
         String path = archive < 0 ? content.path() : info.path().substring(0, archive + 2) + content.path();
+        if (reader.format().equals(ExportLayout.ORIGINALS)) {
+            readOriginal(path, content);
+            return;
+        }
         var sink = new FileSink(Objects.requireNonNull(open.get(info.path())), new ScreenedFile(path, reader.format()));
         if (export == null) {
             export = report.exports().find(file);
@@ -137,6 +145,30 @@ final class Survey implements ContentVisitor, Closeable {
             damaged.add(info.path());
         }
         guard.leaveFile();
+    }
+
+    /** An import passes over the originals in a lake's export, but they have the same data as its records. */
+    private void readOriginal(String path, Content content) throws IOException {
+        if (path.endsWith(ExportLayout.ORIGINALS + "/" + ExportLayout.CHECKSUMS)) {
+            // It comes last, and would name the deleted files.
+            if (edits.keySet().stream().anyMatch(edited -> edited.contains(ExportLayout.ORIGINALS + "/"))) {
+                edits.put(path, new FileEdit.Remove());
+            }
+            return;
+        }
+        String name = "originals/" + ExportLayout.unescapeName(content.name());
+        try {
+            Path copy = Files.createTempFile(folder, "original", "");
+            Files.copy(content.bytes(), copy, StandardCopyOption.REPLACE_EXISTING);
+            InputFile original = file.withSameReaders(new StoreWriteApi.InputPath(copy.toString(), name, false));
+            try (var survey = new Survey(original, report, rules, guard, folder)) {
+                original.accept(survey);
+                survey.edits().forEach((inner, edit) -> edits.put(path + inner.substring(name.length()), edit));
+            }
+            Files.delete(copy);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

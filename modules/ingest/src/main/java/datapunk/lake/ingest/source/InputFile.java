@@ -32,6 +32,11 @@ public final class InputFile {
         this.walkFunction = walkFunction;
     }
 
+    /** Another file that is read in the same way. */
+    public InputFile withSameReaders(StoreWriteApi.InputPath other) {
+        return new InputFile(other, walkFunction);
+    }
+
     /** Reads from this copy from now on. */
     public InputFile at(Path copy) {
         local = copy;

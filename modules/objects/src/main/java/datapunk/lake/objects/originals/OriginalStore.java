@@ -102,9 +102,13 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
 
     /** The size of each of one account's originals, by key. */
     public Map<String, Long> listOf(Owner owner) throws IOException {
-        String prefix = OriginalKey.of(owner, "");
-        Map<String, Long> all = sizes(Files.isDirectory(folder) ? new FolderStore(folder).list(prefix) : List.of());
-        all.putAll(sizes(shared.isEmpty() ? List.of() : shared.get().list(prefix)));
+        return sizes(listObjects(OriginalKey.of(owner, "")));
+    }
+
+    /** The objects with a prefix, in the folder and then in the shared store. */
+    List<StoredObject> listObjects(String prefix) throws IOException {
+        var all = new ArrayList<>(Files.isDirectory(folder) ? new FolderStore(folder).list(prefix) : List.of());
+        all.addAll(shared.isEmpty() ? List.of() : shared.get().list(prefix));
         return all;
     }
 
@@ -144,8 +148,9 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
         return Files.exists(local) ? LocalCopy.inPlace(local) : LocalCopy.of(shared.get(), key, temporary, copied);
     }
 
-    /** Deletes the folders of an account's originals, if they are empty. */
-    public void deleteEmptyFolders(Owner owner) throws IOException {
+    /** Deletes what is left of an account without originals: the notes about them, and its folders if they are empty. */
+    public void deleteRemains(Owner owner) throws IOException {
+        new Successors(this, owner).deleteAll();
         String name = Integer.toString(owner.shard());
         var folders = new ArrayList<>(List.of(folder.resolve(name)));
         shared.flatMap(store -> store.path(name)).ifPresent(folders::add);

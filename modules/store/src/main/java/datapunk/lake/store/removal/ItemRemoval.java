@@ -212,7 +212,7 @@ public final class ItemRemoval {
         var media = RedactedMedia.ofDeletedItems(
                 connection, shard, parts.stream().map(Part::id).toList());
         stored.remove(parts, readings);
-        clearNames(named);
+        clearNames(named, readings);
         new DeletedItems(connection, shard).note(readings);
         Set<UUID> all = remember(ids, readings.keySet());
         var quarantine = new QuarantineEraser(connection, shard);
@@ -222,8 +222,8 @@ public final class ItemRemoval {
         return new AffectedFiles(connection, shard).ofItems(ids, all, media, originals);
     }
 
-    /** Takes the names of deleted files out of the items that had them. */
-    private void clearNames(List<UsedFile> files) throws SQLException {
+    /** Takes the names of deleted files out of the items that had them, and adds their readings. */
+    private void clearNames(List<UsedFile> files, Map<UUID, Long> readings) throws SQLException {
         var names = new AttachmentNames(connection, shard);
         Map<Long, List<ItemId>> users = new TreeMap<>();
         for (UsedFile file : files) {
@@ -236,7 +236,8 @@ public final class ItemRemoval {
             }
         }
         for (var ofStream : users.entrySet()) {
-            names.clearStored(ofStream.getKey(), ofStream.getValue(), change.builder());
+            names.clearStored(ofStream.getKey(), ofStream.getValue(), change.builder())
+                    .forEach(reading -> readings.putIfAbsent(reading, 0L));
         }
     }
 

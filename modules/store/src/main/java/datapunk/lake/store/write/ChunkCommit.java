@@ -26,11 +26,8 @@ import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.identity.ContentIds;
 import datapunk.lake.store.index.PendingFixes;
-import datapunk.lake.store.removal.arrivals.AttachmentNames;
-import datapunk.lake.store.removal.arrivals.DeletedItems;
+import datapunk.lake.store.removal.arrivals.Arrivals;
 import datapunk.lake.store.removal.arrivals.JoinedConversations;
-import datapunk.lake.store.removal.arrivals.Quotations;
-import datapunk.lake.store.removal.arrivals.VersionMarks;
 import datapunk.lake.store.removal.period.DeletedTimes;
 import datapunk.lake.store.removal.traces.RejectedExcerpts;
 import datapunk.lake.store.write.LedgerWriter.Running;
@@ -150,7 +147,6 @@ final class ChunkCommit {
 
     private List<Stored> store(List<Part> parts) throws SQLException {
         DeletedTimes deletedTimes = DeletedTimes.read(connection, shard);
-        var deletedItems = new DeletedItems(connection, shard);
         Map<Long, Locality> localities = new HashMap<>();
         Map<Long, String> devices = new TreeMap<>();
         List<Contribution<Observations>> kept = new ArrayList<>();
@@ -160,16 +156,8 @@ final class ChunkCommit {
             Observations reported =
                     new JoinedConversations(connection, shard).separate(ids.assign(append.observations()));
             append.devices().forEach(devices::putIfAbsent);
-            deletedItems.inheritMarks(reported);
-            new VersionMarks(connection, shard).inherit(part.reading(), reported.items());
-            Observations wanted = deletedItems.without(reported);
-            if (wanted.size() < reported.size()) {
-                deletedItems.noteSkipped(part.reading(), reported);
-                deletedItems.noteAttachments(part.reading(), reported, wanted);
-            }
-            Observations allowed = deletedTimes.without(new AttachmentNames(connection, shard)
-                    .clearReported(new Quotations(connection, shard)
-                            .clearReported(part.reading(), append.observations(), wanted)));
+            Observations allowed = deletedTimes.without(new Arrivals(connection, shard)
+                    .withoutDeletedItems(part.reading(), append.observations(), reported));
             kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
             localities.putAll(localitiesOf(allowed, append));
             deletedTimes.note(connection, shard, part.reading(), reported);

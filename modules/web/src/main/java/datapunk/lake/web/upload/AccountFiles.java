@@ -74,7 +74,7 @@ public final class AccountFiles {
             }));
         }
         return done.compose(_ -> blocking(() -> {
-            originals.deleteEmptyFolders(member);
+            originals.deleteRemains(member);
             return member;
         }));
     }

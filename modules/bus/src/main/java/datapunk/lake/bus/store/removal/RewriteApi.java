@@ -71,7 +71,7 @@ public final class RewriteApi {
 
     /** The end of an attempt. */
     public sealed interface Outcome {
-        /** The file has no deleted data. */
+        /** A file that is already in the store: this one, if it has no deleted data, or its earlier successor. */
         record Intact(String location, long bytes) implements Outcome {}
 
         /** Nothing is left of the file. */

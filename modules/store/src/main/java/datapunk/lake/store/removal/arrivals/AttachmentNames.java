@@ -43,8 +43,8 @@ public record AttachmentNames(Connection connection, int shard) {
         statements().update("names_note", names.toArray(UUID[]::new), shard, file);
     }
 
-    /** Clears some stored items of a stream. */
-    public void clearStored(long streamId, List<ItemId> items, ChangeBuilder change) throws SQLException {
+    /** Clears some stored items of a stream, and returns their readings. */
+    public Set<UUID> clearStored(long streamId, List<ItemId> items, ChangeBuilder change) throws SQLException {
         Set<UUID> deleted = readNames();
         List<String> named =
                 statements().query("stream_names", shard, streamId).texts().getFirst();
@@ -57,9 +57,11 @@ public record AttachmentNames(Connection connection, int shard) {
                         items.stream().mapToLong(ItemId::time).toArray(),
                         shard,
                         streamId);
-        new ItemRedaction(connection, shard, stream, change)
-                .run(stored, Feed.measured(named.get(1)), item -> clear(item, deleted));
+        Set<UUID> readings = new ItemRedaction(connection, shard, stream, change)
+                .run(stored, Feed.measured(named.get(1)), item -> clear(item, deleted))
+                .readings();
         new ItemVersions(connection, shard, change).chooseAgain(stream);
+        return readings;
     }
 
     /** Clears the wanted records of an import. */

@@ -6,11 +6,9 @@ import datapunk.lake.model.Item;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.identity.ContentIds;
-import datapunk.lake.store.removal.arrivals.AttachmentNames;
+import datapunk.lake.store.removal.arrivals.Arrivals;
 import datapunk.lake.store.removal.arrivals.DeletedItems;
 import datapunk.lake.store.removal.arrivals.JoinedConversations;
-import datapunk.lake.store.removal.arrivals.Quotations;
-import datapunk.lake.store.removal.arrivals.VersionMarks;
 import datapunk.lake.store.removal.period.DeletedTimes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,14 +24,9 @@ record ItemScreen(Connection connection, int shard) {
     /** See {@link RewriteApi#SCREEN}. */
     RewriteApi.Screened screen(UUID reading, List<Item> items) throws SQLException {
         var read = new Observations(List.of(), List.of(), items);
-        var deleted = new DeletedItems(connection, shard);
         Observations reported = new JoinedConversations(connection, shard)
                 .separate(new ContentIds(connection, shard, List.of(read)).assign(read));
-        deleted.inheritMarks(reported);
-        new VersionMarks(connection, shard).inherit(reading, reported.items());
-        Observations wanted = new AttachmentNames(connection, shard)
-                .clearReported(
-                        new Quotations(connection, shard).clearReported(reading, read, deleted.without(reported)));
+        Observations wanted = new Arrivals(connection, shard).withoutDeletedItems(reading, read, reported);
         Map<Long, Item> remaining = new HashMap<>();
         DeletedTimes.read(connection, shard)
                 .without(wanted)

@@ -85,9 +85,11 @@ final class RewriteRows {
     }
 
     private static String findSuccessor(Result result) {
-        return result.outcome() instanceof Outcome.Written written
-                ? OriginalsApi.key(written.location())
-                : result.key();
+        return switch (result.outcome()) {
+            case Outcome.Written file -> OriginalsApi.key(file.location());
+            case Outcome.Intact file -> OriginalsApi.key(file.location());
+            case Outcome.Emptied _, Outcome.Failed _ -> result.key();
+        };
     }
 
     /** See {@link RewriteApi#FINISH}. A file that an import has begun to read meanwhile keeps waiting. */

@@ -1,0 +1,128 @@
+package datapunk.lake.backup.tidy;
+
+import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.backup.FreeSpace;
+import datapunk.lake.backup.NoSpaceException;
+import datapunk.lake.backup.place.StateFile;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Statements;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Logger;
+
+/**
+ * Rewrites the tables of the managed PostgreSQL after a deletion, because it leaves the bytes of deleted rows in their
+ * files. That locks a table, so it gives way to anything that waits for it, and tries again in the next night.
+ */
+public final class TableFiles {
+    private static final Logger LOG = Logger.getLogger(TableFiles.class.getName());
+    private static final long POLL_MILLIS = 200;
+
+    /** How long a query may have to wait, in polls. */
+    private static final int PATIENCE = 10;
+
+    private final BackedUpLake lake;
+    private final StateFile file;
+
+    private record Table(String name, long changes, long bytes) {}
+
+    /** Keeps its state in the data folder. */
+    public TableFiles(BackedUpLake lake) {
+        this.lake = lake;
+        this.file = new StateFile(BackedUpLake.servers(lake.data()).resolve("rewritten-tables.json"));
+    }
+
+    /** Rewrites the tables that have changed, unless nothing was deleted since. Calls {@code heartbeat} meanwhile. */
+    public void rewrite(Connection session, Runnable heartbeat) throws SQLException, IOException {
+        var statements = new Statements(session, TableFiles.class);
+        JsonObject state = file.read(json -> json).orElseGet(JsonObject::new);
+        if (!isManaged(session)) {
+            return;
+        }
+        String deletions = statements.queryList("deletions", String.class).getFirst();
+        if (deletions.equals(state.getString("deletions", ""))) {
+            return;
+        }
+        JsonObject done = state.getJsonObject("tables", new JsonObject());
+        boolean isComplete = true;
+        for (Table table :
+                statements.query("tables").list(row -> new Table(row.getString(1), row.getLong(2), row.getLong(3)))) {
+            // A crash resets the counts, so any other number is a change.
+            if (table.changes() > 0 && table.changes() == done.getLong(table.name(), -1L)) {
+                continue;
+            }
+            if (rewrite(table, session, heartbeat)) {
+                done.put(table.name(), table.changes());
+            } else {
+                isComplete = false;
+            }
+        }
+        Statements.inline(session).execute("checkpoint"); // deletes the former files
+        file.write(state.put("tables", done).put("deletions", isComplete ? deletions : "unfinished"));
+    }
+
+    private boolean isManaged(Connection session) throws SQLException, IOException {
+        Path servers = BackedUpLake.servers(lake.data());
+        List<String> folders = Statements.inline(session)
+                .queryList("select setting from pg_settings where name = 'data_directory'", String.class);
+        return !folders.isEmpty()
+                && Files.isDirectory(servers)
+                && Files.isDirectory(Path.of(folders.getFirst()))
+                && Path.of(folders.getFirst()).toRealPath().startsWith(servers.toRealPath());
+    }
+
+    private boolean rewrite(Table table, Connection session, Runnable heartbeat) throws SQLException, IOException {
+        try (Connection worker = new Database(lake.database()).open();
+                Statement vacuum = worker.createStatement();
+                ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
+            // The new file is also written to the log.
+            FreeSpace.of(BackedUpLake.servers(lake.data()), lake.data()).require(2 * table.bytes(), table.name());
+            worker.setAutoCommit(true);
+            worker.setNetworkTimeout(Runnable::run, 0);
+            vacuum.execute("set statement_timeout = 0; set lock_timeout = '1s'");
+            long process = Statements.inline(worker).queryLong("select pg_backend_pid()");
+            Future<Boolean> running = thread.submit(() -> vacuum.execute("vacuum (full, analyze) " + table.name()));
+            try {
+                return await(running, process, session, heartbeat);
+            } finally {
+                vacuum.cancel();
+            }
+        } catch (NoSpaceException | ExecutionException e) {
+            LOG.info(() -> "event=table-not-rewritten table=" + table.name() + " detail=\"" + e.getMessage() + "\"");
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    private static boolean await(Future<?> running, long process, Connection session, Runnable heartbeat)
+            throws SQLException, ExecutionException, InterruptedException {
+        for (int blocked = 0; blocked < PATIENCE; ) {
+            try {
+                running.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                return true;
+            } catch (TimeoutException _) {
+                heartbeat.run();
+                boolean isAwaited = Statements.inline(session)
+                        .returnsRow(
+                                "select from pg_locks where not granted and ? = any (pg_blocking_pids(pid))", process);
+                blocked = isAwaited ? blocked + 1 : 0;
+            }
+        }
+        return false;
+    }
+}

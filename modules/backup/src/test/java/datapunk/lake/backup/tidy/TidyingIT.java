@@ -1,0 +1,96 @@
+package datapunk.lake.backup.tidy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.objects.originals.FileStores;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.pg.Statements;
+import datapunk.lake.servers.PrivatePostgres;
+import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.store.schema.Schema;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deleted data leaves the files of a managed database, and the databases beside it expire. */
+@Tag("integrity")
+class TidyingIT {
+    private static final String MARKER = "quincemarker";
+
+    @TempDir
+    Path data;
+
+    private boolean tablesHaveMarker() throws IOException {
+        try (Stream<Path> files = Files.walk(data.resolve("postgres/postgres/data/base"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(MARKER)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    @Test
+    void aTableIsRewrittenOnceNobodyUsesItAndOldCopiesGo() throws Exception {
+        Path current = PrivatePostgres.folderOf(BackedUpLake.servers(data));
+        try (var server = PrivatePostgres.startIn(Files.createDirectories(current), ServerSettings.forTests());
+                Connection session = Database.at(server.url()).open();
+                Connection reader = Database.at(server.url()).open()) {
+            Schema.prepare(Database.at(server.url()));
+            var lake = new BackedUpLake(
+                    DatabaseAddress.parse(server.url()),
+                    data,
+                    "a",
+                    "1",
+                    FileStores.temporary(data),
+                    data.resolve("key"),
+                    "");
+            session.setAutoCommit(true);
+            var sql = Statements.inline(session);
+            sql.execute("insert into device (shard_key, id, label) values (1, 1, '" + MARKER + "'), (1, 2, 'stays')");
+            sql.execute("delete from device where id = 1");
+            sql.execute(
+                    "insert into import (shard_key, id, sample, status, given) values (1, gen_random_uuid(), false, 'undone', '[]')");
+
+            Statements.inline(reader).execute("select from device");
+            new TableFiles(lake).rewrite(session, () -> {});
+            assertTrue(tablesHaveMarker());
+            reader.rollback();
+            new TableFiles(lake).rewrite(session, () -> {});
+            assertFalse(tablesHaveMarker());
+            assertEquals(List.of("stays"), sql.queryList("select label from device", String.class));
+
+            List<Path> old = List.of(
+                    Files.createDirectories(data.resolve("postgres/before-restore-2026-01-01-120000-2/data"))
+                            .getParent(),
+                    Files.createDirectories(data.resolve("postgres/before-upgrade-2026-01-01-120000")),
+                    Files.createFile(data.resolve("connections.key.before-restore-2026-01-01-120000")));
+            List<Path> kept = List.of(
+                    Files.createDirectories(data.resolve("postgres/before-restore-2026-01-04-120000")),
+                    Files.createDirectories(data.resolve("postgres/before-restore-mine")));
+            sql.execute("create database \"before-restore-2026-01-01-120000\"");
+            Instant now = Instant.parse("2026-02-02T00:00:00Z");
+            new SetAsideDatabases(lake).deleteExpiredFolders(now);
+            new SetAsideDatabases(lake).dropExpiredDatabases(session, now);
+            assertEquals(
+                    kept,
+                    Stream.concat(old.stream(), kept.stream())
+                            .filter(Files::exists)
+                            .toList());
+            assertFalse(sql.returnsRow("select from pg_database where datname like 'before%'"));
+        }
+    }
+}
