@@ -64,12 +64,13 @@ class SelectionPageIT extends BrowserTestCase {
             session.button("Undo").click();
             assertThat(session.page.getByTestId("find")).hasCount(2);
 
-            session.go("#/search?find=hotel+invoice").awaitText("Invoice for a stove");
+            session.go("#/search?find=please+hotel").awaitText("please hotel");
             session.byTestId("select-results").click();
             session.byTestId("select-all").check();
             assertThat(session.page.getByLabel("Select Invoice for a stove"))
                     .not()
                     .isChecked();
+            session.page.getByLabel("Select Invoice for a stove").check();
             session.byTestId("preview-selection").click();
             session.byTestId("hide-selection").click();
             session.awaitText("Hidden: 2 items.");

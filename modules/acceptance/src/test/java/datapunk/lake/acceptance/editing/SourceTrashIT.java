@@ -9,6 +9,7 @@ import datapunk.lake.acceptance.support.ExportedZip;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
+import datapunk.lake.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,5 +114,19 @@ class SourceTrashIT {
         assertEquals(chosen, listShown());
         upload(5, false);
         assertEquals(List.of("document plan.txt", "media lake.jpg", "message Offer"), listShown());
+    }
+
+    @Test
+    void anUpgradeHidesWhatAnEarlierReleaseLeftInView() throws IOException {
+        upload(1, true);
+        for (String kind : api.get("/api/items/removed").getJsonObject("trash").fieldNames()) {
+            json(200, api.send("POST", "/api/items/trash/restore", "{'kind':'" + kind + "'}"));
+        }
+        assertEquals(ALL, listShown());
+        lake.database().execute("""
+                delete from untrashed_item where shard_key = (select max(shard_key) from account);
+                update import set trash_due = true where shard_key = (select max(shard_key) from account)""");
+        api.get("/api/imports/rereadable");
+        Await.until("the trash is hidden", () -> listShown().isEmpty());
     }
 }

@@ -80,6 +80,7 @@ class ExportArchiveIT {
                 // This ID has the check digit of a card number, and must not be masked on the way.
                 MediaLake.mail("Kept", "Apricot").replace("<Kept@", "<36200.554535827@"),
                 MediaLake.mail("Hidden", "Bilberry"),
+                MediaLake.mail("Untrashed", "Cherry").replace("Subject:", "X-Gmail-Labels: Trash\nSubject:"),
                 MediaLake.mail("Gone", "Damson"));
         upload("mixed.zip", MediaLake.zip(ZipEntry.DEFLATED, Map.of("Album/a.jpg", photo, "all.mbox", mails)));
         upload("clean.zip", cleanUpload);
@@ -92,6 +93,7 @@ class ExportArchiveIT {
                             .statusCode());
         }
         assertEquals(201, http.post("/api/corrections", new JsonObject(EDITS)).statusCode());
+        http.post("/api/items/trash/restore", JsonObject.of("kind", "message"));
         remove("hide", "Bilberry");
         remove("delete", "Damson");
         source.client.delete(
