@@ -239,6 +239,11 @@ class AccountRestoreIT {
         lake.switchTo(anna.member.token());
         assertFalse(http.text("/api/export?kind=items").contains("zeppelinAnna"));
         Await.until("the later upload is deleted", () -> originals(2).size() < files.size());
+        lake.settle();
+        assertTrue(
+                originals(2)
+                        .contains(new Sha256().add(folder.resolve("Anna.mbox")).hex()),
+                "as the user chose");
         stop();
 
         succeed(program.run("restore", previous, "--account", "Anna"));

@@ -177,12 +177,12 @@ public final class ItemRemoval {
     }
 
     /** See {@link RemovalApi#REPEAT}. */
-    Done repeat(List<ItemId> entries) throws SQLException {
+    Done repeat(List<ItemId> entries, OriginalsPolicy originals) throws SQLException {
         String[] ids = EntryMarks.toTexts(entries);
         List<Part> parts = Part.read(statements, "logged_marks", shard, ids);
         statements.update("detach", shard, ids, Part.listIds(parts));
         statements.update("mark_deleted", shard, ids);
-        erase(Set.copyOf(entries), new Going(parts, parts, List.of()), OriginalsPolicy.AUTO);
+        erase(Set.copyOf(entries), new Going(parts, parts, List.of()), originals);
         return Done.DONE;
     }
 
@@ -215,6 +215,7 @@ public final class ItemRemoval {
         clearNames(named, readings);
         new DeletedItems(connection, shard).note(readings);
         Set<UUID> all = remember(ids, readings.keySet());
+        statements.execute("log_originals", shard, ids, originals.name());
         var quarantine = new QuarantineEraser(connection, shard);
         quarantine.clearExcerpts();
         quarantine.clearMessagesOfItems();

@@ -84,7 +84,9 @@ public final class RemovalVerticle extends VerticleBase {
                         asked.owner(),
                         false,
                         removal -> new RemovalApi.Untrashed(removal.getHiding().restoreTrash(asked.kind()))));
-        bus.answer(RemovalApi.REPEAT, asked -> write(asked.owner(), false, removal -> removal.repeat(asked.entries())));
+        bus.answer(
+                RemovalApi.REPEAT,
+                asked -> write(asked.owner(), false, removal -> removal.repeat(asked.entries(), asked.originals())));
         bus.answer(
                 RemovalApi.WITHDRAW,
                 asked -> write(asked.owner(), false, removal -> {

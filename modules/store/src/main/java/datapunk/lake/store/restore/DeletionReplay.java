@@ -152,7 +152,8 @@ public final class DeletionReplay extends VerticleBase {
                                 owner,
                                 Stream.of(due.subjects())
                                         .flatMap(entry -> ItemId.parse(entry).stream())
-                                        .toList()));
+                                        .toList(),
+                                readOriginals(due.value())));
             case "period" -> bus.ask(StoreApi.CORRECT, readPeriod(owner, due.value()));
             case "edit" -> bus.ask(StoreApi.TAKE_BACK, new StoreApi.TakeBack(owner, due.uuid()));
             case "import" -> bus.ask(StoreWriteApi.UNDO, new StoreWriteApi.Undo(owner, due.uuid()));
@@ -173,9 +174,13 @@ public final class DeletionReplay extends VerticleBase {
         };
     }
 
+    private static OriginalsPolicy readOriginals(JsonObject value) {
+        return OriginalsPolicy.valueOf(value.getString("originals", "auto").toUpperCase(Locale.ROOT));
+    }
+
     private static StoreApi.Correct readPeriod(Owner owner, JsonObject value) {
         var options = new DeletionApi.Options(
-                OriginalsPolicy.valueOf(value.getString("originals", "auto").toUpperCase(Locale.ROOT)),
+                readOriginals(value),
                 Optional.ofNullable(value.getString("zone")).map(ZoneId::of));
         return new StoreApi.Correct(owner, List.of(CorrectionJson.read(value)), options);
     }

@@ -3,9 +3,10 @@
 with due as (
     select * from removal_log where pending
 )
-select account, kind, array_agg(subject), null, null, min(at)
+select account, kind, array_agg(subject), null,
+       jsonb_build_object('originals', coalesce(value -> 0 ->> 'originals', 'AUTO')), min(at)
 from (select *, (row_number() over (partition by account order by at) - 1) / 1000 as batch from due where kind = 'item') i
-group by account, kind, batch
+group by account, kind, batch, 5
 union all
 select account, kind, array[subject],
        case kind when 'edit' then (select id::text from correction where (shard_key, md5(id::text)) = (account, subject))

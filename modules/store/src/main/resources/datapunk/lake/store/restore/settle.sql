@@ -1,7 +1,8 @@
 -- A deletion is no longer pending if the lake has nothing that it would delete, or has no such account.
 update removal_log l
 set pending = false, value = case when kind = 'item' and deleted_marks(account, subject) is not null and value is not null
-                                  then '{}' else value end
+                                  then jsonb_strip_nulls(jsonb_build_object('originals', coalesce(value -> 0 -> 'originals', value -> 'originals')))
+                                  else value end
 where pending and not (
     value is not null
     and exists (select from account a

@@ -77,7 +77,7 @@ public final class RemovalApi {
     public record Untrashed(int restored) implements BusMessage {}
 
     /** Names entries of the removal log. */
-    public record Repeat(Owner owner, List<ItemId> entries) implements BusMessage {}
+    public record Repeat(Owner owner, List<ItemId> entries, OriginalsPolicy originals) implements BusMessage {}
 
     /** Requests a page of the list. */
     public record ListRemoved(Owner owner, int offset, int limit) implements BusMessage {}
